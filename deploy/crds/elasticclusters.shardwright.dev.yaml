@@ -1104,6 +1104,7 @@ spec:
                           - NoRoomForShards
                           - OnlyCopyOfShard
                           - ReplacementsNotJoined
+                          - ShutdownInProgress
                           - UpgradeBlocked
                           - DrainCanEnd
                           - HealthAllows

@@ -133,7 +133,7 @@ public enum ConditionReason implements Reason {
     ShutdownRegistered(
             Stalled,
             "True",
-            "another client has registered the shutdown of a node. Its pod is not ready while the registration exists, and the operator removes only its own",
+            "another client has registered the shutdown of a node. While the registration exists, its pod is not ready or its restart waits, and the operator removes only its own",
             "when the registration is no longer needed, send the `DELETE` request in the message"),
     HotTierMissing(
             Stalled,

@@ -20,5 +20,7 @@ public enum OverridableRule {
     @JsonAlias("ReplacementsJoined")
     ReplacementsNotJoined,
     /** An upgrade to another major version does not start if the check before it finds obstacles, or fails. */
-    UpgradeBlocked
+    UpgradeBlocked,
+    /** A node is not stopped before Elasticsearch reports its shutdown as complete. */
+    ShutdownInProgress
 }

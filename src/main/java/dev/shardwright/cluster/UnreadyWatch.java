@@ -24,7 +24,8 @@ final class UnreadyWatch {
         for (NodePlan node : plan.nodes()) {
             boolean asBefore =
                     shortOutage && before.containsKey(node.node()) && node.state() == NodeCondition.State.Joining;
-            if (asBefore || node.view().isListedButUnready()) {
+            // The operator's own registration closes the readiness port while Elasticsearch prepares the shutdown.
+            if ((asBefore || node.view().isListedButUnready()) && !node.isAboutToStop()) {
                 since.put(node.node(), before.getOrDefault(node.node(), now));
             }
         }

@@ -238,6 +238,12 @@ public final class Answer {
         return this;
     }
 
+    /** A setting makes the cluster read-only, so it does not show its shutdown registrations. */
+    public Answer readOnly(String setting) {
+        shutdowns = new Shutdowns.Blocked();
+        return blocks(new WriteBlocks(List.of(), List.of(setting)));
+    }
+
     public Answer health(ClusterHealth.Status status) {
         health = status;
         return this;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
+import dev.shardwright.simulation.story.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
@@ -32,6 +34,9 @@ class DataTiersTest {
     private static final int SEEDS = Stories.outOf(10);
     private static final Map<String, String> MOUNTED =
             Map.of(Index.TIERS, "data_frozen", Index.IGNORES_WATERMARKS, "true");
+
+    private static final String HOT = "master: 1, data_hot+data_content: 2";
+    private static final String WITH_WARM = HOT + ", data_warm: 2";
 
     /** The specs of all ElasticClusters in the samples, without the Secrets and the autoscaling that are not simulated. */
     static List<Named<ObjectNode>> samples() throws IOException {
@@ -103,6 +108,69 @@ class DataTiersTest {
             assertThat(d.world().elasticsearch().routing().indices().getLast().replicas(2))
                     .isZero();
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                WITH_WARM + "|" + HOT + "| 1",
+                WITH_WARM + "| master: 1, data_hot+data_content: 4 | 1",
+                WITH_WARM + "|" + HOT + ", data_cold: 2 | 2",
+                "master: 1, data: 3 | master: 1, data_hot+data_content: 3 | 1",
+                "master+data: 3 | master+data_hot+data_content: 3 | 2"
+            })
+    void lastNodesOfATierAreRemovedWhileAnIndexPrefersIt(String before, String after, int surge) {
+        succeeds(before, d -> {
+            warmIndex(d, "data_warm,data_cold,data_hot");
+            d.apply(ScriptedStory.spec(after, "update: {maxSurge: " + surge + "}"));
+        });
+    }
+
+    @Test
+    void tierIsRemovedWhileTheOtherNodesAreRestarted() {
+        succeeds(WITH_WARM, d -> {
+            warmIndex(d, "data_warm,data_hot");
+            d.apply(ScriptedStory.spec(HOT, "update: {restartTrigger: now}"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WITH_WARM, HOT})
+    void operatorWithoutMemoryAndStatusEndsOrRevertsTheRemovalOfATier(String pools) {
+        succeeds(WITH_WARM, d -> {
+            warmIndex(d, "data_warm,data_hot");
+            d.apply(ScriptedStory.spec(HOT));
+            d.await("a registration", world -> !world.elasticsearch()
+                    .routing()
+                    .shutdowns()
+                    .isEmpty());
+            d.stopOperator();
+            d.advance(60_000);
+            d.apply(ScriptedStory.spec(pools));
+            d.world().resource().replace(d.world().resource().live().getSpec());
+            d.startOperator();
+        });
+    }
+
+    @Test
+    void tierWithoutFallbackKeepsItsNodes() {
+        succeeds(WITH_WARM, d -> {
+            warmIndex(d, "data_warm");
+            d.apply(ScriptedStory.spec(HOT));
+            assertThat(d.awaitStalled("NoRoomForShards")).contains("_tier_preference is data_warm");
+            assertThat(d.world().elasticsearch().routing().shutdowns()).isEmpty();
+            d.apply(ScriptedStory.spec(WITH_WARM));
+        });
+    }
+
+    private static void warmIndex(ScriptRunner d, String tiers) {
+        d.world().disturb(User.MAX_SHARD_FACTS_AGE);
+        d.world()
+                .elasticsearch()
+                .routing()
+                .create(new Index("warm", 3, 1, false, 8_190_499, 1_000, Map.of(Index.TIERS, tiers)));
+        d.settle();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.simulation.elasticsearch.EsNode;
+import dev.shardwright.simulation.elasticsearch.Registrations;
 import dev.shardwright.simulation.kubernetes.PodStatuses;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
@@ -109,6 +110,72 @@ class RegisteredRestartsTest {
             assertThat(d.world().clock().now() - since).isBetween(120_000L, 150_000L);
             d.world().elasticsearch().breakProbe(node, false);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ONE, THREE})
+    void tenMinutesForPluginsAreNoProblem(String pools) {
+        succeeds(pools, d -> {
+            registrations(d).letPluginsTake(600_000);
+            d.apply(ScriptedStory.spec(pools, RESTART));
+            d.await("a registration", world -> !records(world).isEmpty());
+            registrations(d).letPluginsTake(0);
+            d.advance(300_000);
+            assertThat(d.world().resource().live().getStatus().plan())
+                    .anyMatch(node -> "ShutdownInProgress".equals(node.blockedBy()));
+            d.await("the restart", world -> {
+                assertThat(world.resource().condition("Stalled", "True")).isEmpty();
+                return records(world).isEmpty();
+            });
+        });
+    }
+
+    @Test
+    void shutdownThatNeverCompletesIsReportedWithTheWayOut() {
+        succeeds(THREE, d -> {
+            registrations(d).letPluginsTake(Integer.MAX_VALUE);
+            d.apply(ScriptedStory.spec(THREE, RESTART));
+            d.advance(600_000);
+            assertThat(d.awaitStalled("NoProgress"))
+                    .contains("ignoreRules: [ShutdownInProgress]")
+                    .doesNotContain("does not join");
+            d.apply(ScriptedStory.spec(THREE, "update: {restartTrigger: now, ignoreRules: [ShutdownInProgress]}"));
+            d.await("the restarts", world -> world.resource()
+                    .condition("Reconciling", "False")
+                    .isPresent());
+            d.apply(ScriptedStory.spec(THREE, RESTART));
+        });
+    }
+
+    @Test
+    void readOnlyClusterStaysReadyAndRestartsWhenTheBlockIsRemoved() {
+        succeeds(THREE, d -> {
+            d.stopOperator();
+            registrations(d).setReadOnly(true);
+            d.startOperator();
+            d.apply(ScriptedStory.spec(THREE, RESTART));
+            d.advance(120_000);
+            assertThat(d.awaitStalled("WritesBlocked")).contains("cluster.blocks.read_only");
+            assertThat(d.world().resource().condition("Ready", "True")).isPresent();
+            registrations(d).setReadOnly(false);
+        });
+    }
+
+    @Test
+    void registrationThatABlockHasHiddenIsRemovedLater() {
+        succeeds(THREE, d -> {
+            d.stopOperator();
+            records(d.world()).put("gone", new Shutdowns.Entry("gone", "remove", "shardwright: removal"));
+            registrations(d).setReadOnly(true);
+            d.startOperator();
+            d.advance(120_000);
+            registrations(d).setReadOnly(false);
+            d.await("no registration", world -> records(world).isEmpty());
+        });
+    }
+
+    private static Registrations registrations(ScriptRunner d) {
+        return d.world().elasticsearch().routing().registrations();
     }
 
     private static void stopOperatorAfterRegistration(ScriptRunner d, String pools) {

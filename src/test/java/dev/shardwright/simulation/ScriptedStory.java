@@ -47,6 +47,13 @@ enum ScriptedStory {
         d.advance(60_000);
         d.apply(spec("master: 1, data: 3, datas: 1", "update: {restartTrigger: now}"));
     }),
+    /** A node is removed and the others are restarted, and plugins need a minute for each shutdown. */
+    PLUGINS_ARE_BUSY(spec("master: 1, data: 3"), d -> {
+        d.world().api().offerShutdowns();
+        d.settle();
+        d.world().elasticsearch().routing().registrations().letPluginsTake(60_000);
+        d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now}"));
+    }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {
         d.settle();

@@ -48,6 +48,7 @@ final class FakeNodes implements TakeoverApi {
     final List<ShardCopy> moreShards = new ArrayList<>();
     final Set<String> copiedInFull = new TreeSet<>();
     final Map<String, String> reserved = new TreeMap<>();
+    boolean pluginsBusy;
     Optional<Instant> snapshot = Optional.of(Fixture.START);
     boolean hasDesiredNodes;
     boolean newNodesJoin = true;
@@ -210,7 +211,7 @@ final class FakeNodes implements TakeoverApi {
 
     @Override
     public Reply<Done> registerRestart(String nodeId, String reason) {
-        return change(() -> shutdowns.put(nodeId, new Shutdowns.Entry(nodeId, "RESTART", reason)));
+        return change(() -> shutdowns.put(nodeId, new Shutdowns.Entry(nodeId, "RESTART", reason, Instant.EPOCH, !pluginsBusy)));
     }
 
     @Override

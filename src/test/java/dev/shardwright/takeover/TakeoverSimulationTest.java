@@ -260,6 +260,19 @@ class TakeoverSimulationTest {
         assertThat(world.nodes.hasDesiredNodes).isFalse();
     }
 
+    @Test
+    @DisplayName("a node is not stopped before Elasticsearch reports its shutdown as complete")
+    void waitsForPlugins() {
+        World world = new World(Fixture.ECK, false, 1);
+        world.nodes.pluginsBusy = true;
+        assertThat(world.forwards()).as(world::output).isNotEqualTo(Ending.DONE);
+        assertThat(world.output()).contains("Elasticsearch to report the shutdown of");
+
+        world.nodes.pluginsBusy = false;
+        world.nodes.shutdowns.replaceAll((id, entry) -> new Shutdowns.Entry(id, entry.type(), entry.reason()));
+        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+    }
+
     private static void moveFirstNode(World world) {
         while (world.api.all(Kind.CLUSTER).stream()
                 .noneMatch(cluster -> cluster.at("/spec/nodePools/0/replicas").asInt() == 1)) {

@@ -109,7 +109,7 @@ final class StepRunner {
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RegisterRestart restart -> "Registering a restart";
             case ElasticsearchStep.RegisterRemoval removal -> "Registering a removal";
-            case ElasticsearchStep.ForgetShutdown forget -> "Removing the registration of a restart";
+            case ElasticsearchStep.ForgetShutdown forget -> "Removing the registration of a shutdown";
         };
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -17,18 +18,23 @@ final class AllowedNodes {
     private AllowedNodes() {}
 
     static boolean allow(NodeView node, IndexInfo index, PlanContext s) {
+        return allow(node, index, s.rolesInTiers(), s);
+    }
+
+    /** @param tiers the roles of the nodes that count for their tiers */
+    static boolean allow(NodeView node, IndexInfo index, List<List<String>> tiers, PlanContext s) {
         Map<String, String> attributes = attributes(node);
         boolean isMember =
                 node.member().filter(member -> !member.attributes().isEmpty()).isPresent();
         Predicate<String> isKnown = name -> attributes.containsKey(name) || (!name.startsWith("_") && isMember);
-        return tierAllows(node.roles(), index, s)
+        return new AllocationFilters(index.allocation()).allowTier(node.roles(), tiers)
                 && new AllocationFilters(index.allocation()).allow(attributes, isKnown)
                 && new AllocationFilters(s.details().settings().allocation()).allow(attributes, isKnown);
     }
 
-    /** A node that is being drained still counts as a node of its tier. */
+    /** A node that is being drained still counts as a node of its tier, unless its removal is registered. */
     static boolean tierAllows(Collection<String> roles, IndexInfo index, PlanContext s) {
-        return new AllocationFilters(index.allocation()).allowTier(roles, s.rolesOfMembers());
+        return new AllocationFilters(index.allocation()).allowTier(roles, s.rolesInTiers());
     }
 
     /** What the operator knows about a node that a filter may use. */

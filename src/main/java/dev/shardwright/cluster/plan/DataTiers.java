@@ -3,7 +3,6 @@ package dev.shardwright.cluster.plan;
 import dev.shardwright.elasticsearch.cluster.AllocationFilters;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.Roles;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,12 +49,7 @@ final class DataTiers {
 
     /** The preferred tiers of an index if no node is in any of them; otherwise empty. */
     static List<String> missingFor(IndexInfo index, PlanContext s) {
-        List<String> tiers = Arrays.stream(index.allocation()
-                        .getOrDefault("include._tier_preference", "")
-                        .split(",", -1))
-                .map(String::strip)
-                .filter(tier -> !tier.isEmpty())
-                .toList();
+        List<String> tiers = new AllocationFilters(index.allocation()).tiers();
         boolean exists = Stream.concat(s.nodes().stream().map(NodeView::roles), s.rolesOfMembers().stream())
                 .anyMatch(roles -> tiers.stream().anyMatch(tier -> Roles.serve(roles, tier)));
         return exists ? List.of() : tiers;

@@ -2,7 +2,6 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
-import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,11 +53,6 @@ final class DrainPlanner {
 
     /** Such a node is still a member during its stop delay. A shard that starts on it then would be lost. */
     private static boolean leavesWithItsData(NodeView node, PlanContext s) {
-        boolean stops = node.condition().state() == NodeCondition.State.Leaving;
-        boolean scaledAway = s.seen()
-                .statefulSet(node.pool())
-                .filter(set -> node.ordinal() >= set.getSpec().getReplicas())
-                .isPresent();
-        return node.is(Remove) ? stops || scaledAway : stops && node.losesVolume();
+        return RemovalRules.stops(node, s) && (node.is(Remove) || node.losesVolume());
     }
 }

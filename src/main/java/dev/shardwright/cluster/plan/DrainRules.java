@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan;
 
+import static dev.shardwright.api.NodePlanStatus.Intent.Create;
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
 import dev.shardwright.elasticsearch.cluster.Awareness;
@@ -18,6 +19,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Whether a drain can finish, checked before it starts. If information is missing, it does not start. */
 final class DrainRules {
@@ -38,22 +40,49 @@ final class DrainRules {
             return Optional.of(
                     "shards cannot move while cluster.routing.allocation.enable is " + enabled + ": set it to all");
         }
+        TierRemoval tier = s.tierRemoval();
+        Predicate<NodeView> withNode = n -> n.equals(node) || (n.is(Remove) && chosen.isDraining(n));
+        if (!tier.includes(node)) {
+            return obstacle(withNode, s, chosen);
+        }
+        return tier.obstacle(node).or(() -> obstacleOfTier(withNode, s, chosen));
+    }
+
+    /** The last nodes of a tier are drained together. If new nodes wait for a removal, they may also go one by one. */
+    private static Optional<String> obstacleOfTier(Predicate<NodeView> withNode, PlanContext s, PlannedChanges chosen) {
+        Predicate<NodeView> withTier = withNode.or(s.tierRemoval()::includes);
+        Optional<String> together = obstacle(withTier, s, chosen);
+        if (s.with(Create).allMatch(n -> n.ordinal() < chosen.size(n.pool()))) {
+            return together;
+        }
+        boolean replaced = s.nodes().stream().filter(withTier).allMatch(n -> RemovalRules.missingReplacements(
+                        n, withTier.negate(), s)
+                .isEmpty());
+        if (together.isEmpty() && replaced) {
+            return Optional.empty();
+        }
+        return obstacle(withNode, s, chosen)
+                .map(alone -> together.orElse(alone) + ". To create the new nodes first, raise update.maxSurge");
+    }
+
+    private static Optional<String> obstacle(Predicate<NodeView> isDrained, PlanContext s, PlannedChanges chosen) {
         List<NodeView> staying = s.nodes().stream()
-                .filter(n -> !n.equals(node) && n.holdsShards() && n.isUp())
-                .filter(n -> !n.is(Remove) || !(s.isDraining(n) || chosen.isDraining(n)))
-                .filter(n -> chosen.stays(n) && !(n.wantsNewVolume() && s.isDraining(n)))
+                .filter(n -> !isDrained.test(n) && n.holdsShards() && n.isUp())
+                .filter(n -> chosen.stays(n) && !(n.mayBeDrained() && s.isDraining(n)))
                 .toList();
+        Map<String, NodeView> drained = s.nodes().stream()
+                .filter(isDrained.or(s::isDraining))
+                .collect(Collectors.toMap(NodeView::name, n -> n));
         List<ShardCopy> moving = s.shards().all().stream()
-                .filter(c -> c.node()
-                        .flatMap(s::node)
-                        .filter(n -> n.equals(node) || (n.is(Remove) && chosen.isDraining(n)) || s.isDraining(n))
-                        .isPresent())
+                .filter(c -> c.node().filter(drained::containsKey).isPresent())
                 .toList();
-        return places(moving, staying, s).or(() -> room(moving, staying, 0, s));
+        List<List<String>> tiers = s.tierRemoval().rolesWhileDraining(drained.values());
+        return places(moving, staying, tiers, s).or(() -> room(moving, staying, tiers, 0, s));
     }
 
     /** Every copy must find a node that has no other copy of the shard and that roles and filters allow. */
-    private static Optional<String> places(List<ShardCopy> moving, List<NodeView> staying, PlanContext s) {
+    private static Optional<String> places(
+            List<ShardCopy> moving, List<NodeView> staying, List<List<String>> tiers, PlanContext s) {
         Awareness awareness = AwarenessPlanner.fixed(s);
         for (ShardCopy copy : moving) {
             IndexInfo index = s.details().indices().get(copy.index());
@@ -68,7 +97,7 @@ final class DrainRules {
                         + ", but must be all");
             }
             List<NodeView> allowed = staying.stream()
-                    .filter(n -> AllowedNodes.allow(n, index, s))
+                    .filter(n -> AllowedNodes.allow(n, index, tiers, s))
                     .toList();
             if (allowed.isEmpty()) {
                 return Optional.of("no other node can take " + copy.index() + "[" + copy.shard()
@@ -133,9 +162,15 @@ final class DrainRules {
     /**
      * Whether the copies fit below the low disk watermark: largest first, each on the node with most space.
      *
+     * @param tiers the roles of the nodes that count for their tiers
      * @param reservePercent how much of each disk must stay free in addition
      */
-    static Optional<String> room(List<ShardCopy> moving, List<NodeView> staying, int reservePercent, PlanContext s) {
+    static Optional<String> room(
+            List<ShardCopy> moving,
+            List<NodeView> staying,
+            List<List<String>> tiers,
+            int reservePercent,
+            PlanContext s) {
         if (s.details()
                 .settings()
                 .value("disk.threshold_enabled")
@@ -160,7 +195,7 @@ final class DrainRules {
         List<ShardCopy> unknown =
                 stored.stream().filter(c -> mostBytes(c, s).isEmpty()).toList();
         return unknown.isEmpty()
-                ? fit(stored, staying, left, s)
+                ? fit(stored, staying, tiers, left, s)
                 : Optional.of("the size of " + RemovalRules.describe(unknown) + " is not known");
     }
 
@@ -171,7 +206,7 @@ final class DrainRules {
 
     /** @param left the space of each node that stays; it is reduced by the copies that the node gets */
     private static Optional<String> fit(
-            List<ShardCopy> moving, List<NodeView> staying, Map<String, Long> left, PlanContext s) {
+            List<ShardCopy> moving, List<NodeView> staying, List<List<String>> tiers, Map<String, Long> left, PlanContext s) {
         List<ShardCopy> biggestFirst = new ArrayList<>(moving);
         biggestFirst.sort(Comparator.comparing((ShardCopy c) -> mostBytes(c, s).orElseThrow())
                 .reversed());
@@ -184,7 +219,7 @@ final class DrainRules {
         Map<String, List<NodeView>> reserved = new HashMap<>();
         for (ShardCopy copy : biggestFirst) {
             Predicate<NodeView> takes = n -> s.shards().others(copy).noneMatch(c -> c.isOn(n.name()))
-                    && AllowedNodes.allow(n, s.details().indices().get(copy.index()), s);
+                    && AllowedNodes.allow(n, s.details().indices().get(copy.index()), tiers, s);
             boolean hasPlace = copy.bytes().isEmpty()
                     && reserved.getOrDefault(copy.node().orElseThrow(), List.of()).stream()
                             .anyMatch(takes);

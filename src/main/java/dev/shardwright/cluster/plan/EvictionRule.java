@@ -58,9 +58,7 @@ final class EvictionRule {
     }
 
     private static boolean isAboutToStop(NodePlan plan) {
-        return plan.view().pod().isPresent()
-                && ((plan.intent() == Intent.Restart && plan.passed(NodeRule.VotingConfigurationChanging))
-                        || (plan.intent() == Intent.Remove && plan.blockedBy().isEmpty()));
+        return plan.view().pod().isPresent() && plan.isAboutToStop();
     }
 
     /** The nodes in whose pods Elasticsearch has run, and now crashes or stays outside of the cluster. */

@@ -5,7 +5,6 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
-import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,12 +47,9 @@ record MoveRegistration(String node, Instant until) {
     }
 
     /** Registers the nodes that have no registration yet. */
-    static List<ElasticsearchStep> additions(PlanContext s) {
-        if (s.facts().isEmpty() || s.details().shutdowns() instanceof Shutdowns.Unsupported) {
-            return List.of();
-        }
-        return s.nodes().stream()
-                .filter(node -> node.shutdown().isEmpty())
+    static List<ElasticsearchStep> additions(PlanContext s, List<NodePlan> plans) {
+        return ShutdownPlanner.unregistered(s, plans)
+                .map(NodePlan::view)
                 .<ElasticsearchStep>flatMap(node -> neededBy(node, s).stream()
                         .map(move -> new ElasticsearchStep.RegisterRestart(
                                 node.member().orElseThrow().id(), PREFIX + move.node() + " until " + move.until())))

@@ -35,6 +35,7 @@ public final class NodeLossRule {
                 .filter(lost -> DrainRules.room(
                                 restored(lost, s),
                                 data.stream().filter(n -> !n.equals(lost)).toList(),
+                                s.rolesInTiers(),
                                 reservePercent,
                                 s)
                         .isPresent())

@@ -50,12 +50,16 @@ final class NodeMessages {
 
     private static String unready(Shutdowns.Entry shutdown) {
         if (ShutdownPlanner.isOurs(shutdown)) {
-            return "is not ready while its restart is registered in Elasticsearch";
+            return "is not ready while its " + (shutdown.isRemoval() ? "removal" : "restart")
+                    + " is registered in Elasticsearch";
         }
-        String reason = shutdown.reason();
-        return "is not ready because another client has registered its shutdown (type "
+        return "is not ready because " + ofOthers(shutdown);
+    }
+
+    static String ofOthers(Shutdowns.Entry shutdown) {
+        return "another client has registered its shutdown (type "
                 + shutdown.type().toLowerCase(Locale.ROOT) + ", reason \""
-                + ShortText.of(reason, LONGEST_REASON)
+                + ShortText.of(shutdown.reason(), LONGEST_REASON)
                 + "\"). When the registration is no longer needed, remove it: DELETE /_nodes/" + shutdown.nodeId()
                 + "/shutdown";
     }

@@ -64,6 +64,12 @@ public record NodePlan(
         return blockedBy.isEmpty() || blockedBy.get().compareTo(rule) > 0;
     }
 
+    /** Whether it is the turn of this node to stop. It waits at most for the registration of its shutdown. */
+    public boolean isAboutToStop() {
+        return (intent() == NodePlanStatus.Intent.Restart && passed(NodeRule.VotingConfigurationChanging))
+                || (intent() == NodePlanStatus.Intent.Remove && passed(NodeRule.StillInVotingConfiguration));
+    }
+
     /** The plan in the form that is written to the status. */
     public NodePlanStatus toStatus() {
         return new NodePlanStatus(

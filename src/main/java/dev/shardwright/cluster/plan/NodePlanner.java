@@ -72,12 +72,15 @@ final class NodePlanner {
         if (node.is(Remove) && node.isMasterEligible() && plan.passed(NodeRule.OtherMasterChanging)) {
             chosen.losesVote(node);
         }
+        if (node.is(Remove) && plan.isAboutToStop()) {
+            chosen.leaves(node);
+        }
         if (node.is(Remove) && plan.blockedBy().isEmpty()) {
             chosen.addRemoval(node);
         }
         // A node whose restart will be registered in this reconcile counts too. Otherwise all nodes would be registered
         // at once.
-        if (node.is(Restart) && plan.passed(NodeRule.VotingConfigurationChanging)) {
+        if (node.is(Restart) && plan.isAboutToStop()) {
             chosen.restarts(node);
         }
         return plan;

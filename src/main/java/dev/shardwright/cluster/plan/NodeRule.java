@@ -45,12 +45,14 @@ public enum NodeRule {
     NoRoomForShards(Set.of(Remove), DrainRules::noRoomForShards),
     /** From here on the node is drained: no shard may be on it, or be moving to or from it. */
     DrainInProgress(Set.of(Remove), RemovalRules::drainInProgress),
-    /** All nodes with higher numbers must be removed. Until then a master node stays in the voting configuration. */
+    /** All nodes with higher numbers must be about to stop. Until then a master node stays in the voting configuration. */
     HigherOrdinalNotRemoved(Set.of(Remove), RemovalRules::higherOrdinalNotRemoved),
     /** Master nodes are removed one at a time. */
     OtherMasterChanging(Set.of(Remove), VoteRules::otherMasterChanging),
     /** From here on the node is excluded from voting: it must be out of the voting configuration. */
     StillInVotingConfiguration(Set.of(Remove), VoteRules::stillInVotingConfiguration),
+    /** From here on the removal is registered, if the version has the node shutdown API. The pod then becomes unready. */
+    RemovalNotRegistered(Set.of(Remove), ShutdownRules::removalNotRegistered),
 
     /** Master nodes are restarted after all other nodes, and the elected master last. */
     OtherNodesOutdated(Set.of(Restart), RestartRules::otherNodesOutdated),
@@ -82,7 +84,10 @@ public enum NodeRule {
      * From here on the restart is registered, if the version has the node shutdown API. Elasticsearch then delays the
      * allocation of the node's shards.
      */
-    RestartNotRegistered(Set.of(Restart), RestartRules::restartNotRegistered);
+    RestartNotRegistered(Set.of(Restart), ShutdownRules::restartNotRegistered),
+
+    /** Elasticsearch must report the registered shutdown as complete: plugins first move their work to other nodes. */
+    ShutdownInProgress(Set.of(Restart, Remove), ShutdownRules::shutdownInProgress);
 
     /** Why a node must wait; empty if this rule does not block it. */
     interface Check {
@@ -121,6 +126,7 @@ public enum NodeRule {
                     HigherOrdinalNotDraining,
                     HigherOrdinalNotRemoved,
                     StillInVotingConfiguration,
+                    ShutdownInProgress,
                     StatefulSetOutdated,
                     DataWouldBeLost -> true;
             default -> false;

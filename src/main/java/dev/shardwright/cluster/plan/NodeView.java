@@ -73,9 +73,18 @@ public record NodeView(
                         && pod.filter(NodeCondition::hasFailingContainer).isPresent());
     }
 
-    /** Whether the operator has registered its restart. */
+    /** Whether the operator has registered its restart or removal. */
     boolean isRegistered() {
         return shutdown.filter(ShutdownPlanner::isOurs).isPresent();
+    }
+
+    public boolean isRegisteredByOthers() {
+        return shutdown.isPresent() && !isRegistered();
+    }
+
+    /** Whether only the registration of its removal keeps the pod unready. The node still serves its shards. */
+    boolean isUnreadyForRemoval() {
+        return unreadyBecauseOf().filter(ShutdownPlanner::isOurRemoval).isPresent();
     }
 
     /** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
  *     operator
  * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
+ * @param readOnly whether a setting makes the cluster read-only. Its registrations can then be neither read nor removed
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
  * @param down the nodes whose pods have started, but in which Elasticsearch is down
  */
@@ -42,6 +43,7 @@ public record Plan(
         boolean mayAct,
         boolean nothingLeftBehind,
         Optional<Boolean> readsShutdowns,
+        boolean readOnly,
         Optional<Boolean> evictionsAllowed,
         Set<String> down) {
 

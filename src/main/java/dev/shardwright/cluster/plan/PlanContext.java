@@ -40,6 +40,8 @@ final class PlanContext {
     private final List<List<String>> rolesOfMembers;
     private final Map<Function<PlanContext, Optional<String>>, Optional<String>> findings = new HashMap<>();
     private final Map<String, Optional<Long>> unknownSizes = new HashMap<>(); // by node, computed when needed
+    private TierRemoval tierRemoval; // computed when needed
+    private List<List<String>> rolesInTiers; // computed when needed
 
     PlanContext(
             ElasticCluster cluster,
@@ -128,6 +130,22 @@ final class PlanContext {
     /** The roles of each node that Elasticsearch lists. */
     List<List<String>> rolesOfMembers() {
         return rolesOfMembers;
+    }
+
+    /** The same without the nodes that Elasticsearch no longer counts for their tiers. The facts must be known. */
+    List<List<String>> rolesInTiers() {
+        if (rolesInTiers == null) {
+            rolesInTiers = tierRemoval().rolesWhileDraining(List.of());
+        }
+        return rolesInTiers;
+    }
+
+    /** Rules may use it only after {@link NodeRule#ClusterStateUnknown}. */
+    TierRemoval tierRemoval() {
+        if (tierRemoval == null) {
+            tierRemoval = new TierRemoval(this);
+        }
+        return tierRemoval;
     }
 
     Optional<NodeView> node(String name) {

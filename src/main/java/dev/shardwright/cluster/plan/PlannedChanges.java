@@ -10,6 +10,7 @@ final class PlannedChanges {
     private final Set<String> restarting = new HashSet<>();
     private final Set<String> draining = new HashSet<>();
     private final Set<String> excludedFromVoting = new HashSet<>();
+    private final Set<String> leaving = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
 
     /** Starts without any step. {@code sizes} is the number of nodes that each pool may have now. */
@@ -28,6 +29,11 @@ final class PlannedChanges {
     /** Records that the drain of the node starts. */
     void drains(NodeView node) {
         draining.add(node.name());
+    }
+
+    /** Records that the node is removed as soon as its shutdown is complete. */
+    void leaves(NodeView node) {
+        leaving.add(node.name());
     }
 
     void addRemoval(NodeView node) {
@@ -56,6 +62,6 @@ final class PlannedChanges {
 
     /** Whether a node stays available after all steps that were allowed so far. */
     boolean stays(NodeView node) {
-        return !isRestarting(node) && !isGone(node);
+        return !isRestarting(node) && !leaving.contains(node.name());
     }
 }

@@ -75,14 +75,16 @@ public final class Planner {
             actions.addAll(MetadataPlanner.plan(s, actions));
         }
         if (mayChange) {
+            // Before the filter: an index with auto_expand_replicas drops its replicas if it excludes its whole tier.
+            steps.addAll(ShutdownPlanner.removals(s, nodes));
             steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());
-            steps.addAll(ShutdownPlanner.additions(nodes));
+            steps.addAll(ShutdownPlanner.restarts(s, nodes));
         }
         if (!paused && !s.takesOver()) {
-            steps.addAll(MoveRegistration.additions(s));
+            steps.addAll(MoveRegistration.additions(s, nodes));
         }
-        steps.addAll(ShutdownPlanner.removals(s, nodes));
+        steps.addAll(ShutdownPlanner.ended(s, nodes));
         return new Plan(
                 bootstrap,
                 PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),
@@ -95,6 +97,7 @@ public final class Planner {
                 mayAct,
                 nothingLeftBehind(s),
                 ShutdownPlanner.mustBeRead(s, nodes),
+                isReadOnly(seen),
                 EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),
                 EvictionRule.down(s));
     }
@@ -106,6 +109,13 @@ public final class Planner {
                 && VotePlanner.marks(s).isEmpty()
                 && s.details().settings().draining().isEmpty()
                 && ShutdownPlanner.ours(s).isEmpty();
+    }
+
+    private static boolean isReadOnly(Observation seen) {
+        return seen.elasticsearch()
+                .known()
+                .filter(known -> !known.writeBlocks().settings().isEmpty())
+                .isPresent();
     }
 
     private static Set<String> removable(List<NodePlan> nodes) {

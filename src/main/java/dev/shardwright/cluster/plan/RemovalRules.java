@@ -2,10 +2,12 @@ package dev.shardwright.cluster.plan;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.ShortList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Rules for a node that must be removed: first its shards, then the order in the pool. */
@@ -45,11 +47,17 @@ final class RemovalRules {
         if (begun) {
             return Optional.empty();
         }
+        return missingReplacements(node, n -> !n.equals(node) && stays(n, s, chosen), s)
+                .or(() -> missingInNextTier(node, s, chosen));
+    }
+
+    /** Which role of a node too few of the nodes that stay have. */
+    static Optional<String> missingReplacements(NodeView node, Predicate<NodeView> stays, PlanContext s) {
         // With maxSurge 0, the old node must be removed before the new one is created.
         int fewer = s.cluster().getSpec().update().maxSurge() == 0 ? 1 : 0;
         for (String role : node.roles().stream().sorted().toList()) {
             long left = s.nodes().stream()
-                    .filter(n -> !n.equals(node) && n.serves(role) && n.isUp() && stays(n, s, chosen))
+                    .filter(n -> n.serves(role) && n.isUp() && stays.test(n))
                     .count();
             int wanted = s.wanted(role);
             if (left < wanted - fewer) {
@@ -58,6 +66,17 @@ final class RemovalRules {
             }
         }
         return Optional.empty();
+    }
+
+    /** Nodes that can be created only after a removal do not count. */
+    private static Optional<String> missingInNextTier(NodeView node, PlanContext s, PlannedChanges chosen) {
+        if (!s.tierRemoval().includes(node)) {
+            return Optional.empty();
+        }
+        return s.nodes().stream()
+                .filter(n -> s.tierRemoval().movesShardsTo(n) && !n.isUp() && n.ordinal() < chosen.size(n.pool()))
+                .findFirst()
+                .map(n -> "waits for " + n.name() + ", because its tier gets the shards");
     }
 
     private static boolean stays(NodeView n, PlanContext s, PlannedChanges chosen) {
@@ -96,7 +115,21 @@ final class RemovalRules {
     }
 
     static Optional<String> higherOrdinalNotRemoved(NodeView node, PlanContext s, PlannedChanges chosen) {
+        return above(node, s).filter(chosen::stays).findFirst().map(RemovalRules::before);
+    }
+
+    static Optional<String> higherOrdinalStillRuns(NodeView node, PlanContext s, PlannedChanges chosen) {
         return above(node, s).filter(n -> !chosen.isGone(n)).findFirst().map(RemovalRules::before);
+    }
+
+    /** Whether the pod of a node is being deleted, or will be because its StatefulSet no longer has it. */
+    static boolean stops(NodeView node, PlanContext s) {
+        return node.condition().state() == State.Leaving
+                || s.seen()
+                        .statefulSet(node.pool())
+                        .filter(set -> node.is(Remove)
+                                && node.ordinal() >= set.getSpec().getReplicas())
+                        .isPresent();
     }
 
     private static Stream<NodeView> above(NodeView node, PlanContext s) {

@@ -11,7 +11,6 @@ import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
-import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -221,32 +220,7 @@ final class RestartRules {
         return copy.state() == State.STARTED
                 && copy.node()
                         .flatMap(s::node)
-                        .filter(n -> n.isUp() && chosen.stays(n))
+                        .filter(n -> (n.isUp() || n.isUnreadyForRemoval()) && chosen.stays(n))
                         .isPresent();
-    }
-
-    static Optional<String> restartNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
-        if (node.member().isEmpty()) {
-            // Only a node that is in the cluster has an ID, which the registration needs.
-            return Optional.empty();
-        }
-        return switch (s.details().shutdowns()) {
-            case Shutdowns.Unsupported() -> Optional.empty();
-            case Shutdowns.Blocked() -> Optional.of("its restart cannot be registered, because the cluster is read-only");
-            case Shutdowns.Registered(var entries) ->
-                entries.stream().anyMatch(e -> ShutdownPlanner.isOurs(e) && isOf(e, node))
-                        ? Optional.empty()
-                        : Optional.of(FailedStep.orElse(
-                                s,
-                                "its restart is not registered",
-                                "its restart is being registered with Elasticsearch"));
-        };
-    }
-
-    static boolean isOf(Shutdowns.Entry entry, NodeView node) {
-        return node.member()
-                .map(ElasticsearchFacts.Node::id)
-                .filter(entry.nodeId()::equals)
-                .isPresent();
     }
 }

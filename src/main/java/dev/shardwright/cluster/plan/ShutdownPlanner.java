@@ -10,15 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Registers restarts if the version has the node shutdown API, and removes the registrations later. */
+/** Registers restarts and removals if the version has the node shutdown API, and removes the registrations later. */
 final class ShutdownPlanner {
     static final String REASON = "shardwright: rolling restart";
+    private static final String REMOVAL = "shardwright: removal";
 
     private ShutdownPlanner() {}
 
     /** Whether the operator created a registration. It does not change those of others. */
     static boolean isOurs(Shutdowns.Entry entry) {
+        return isOurRestart(entry) || isOurRemoval(entry);
+    }
+
+    static boolean isOurRestart(Shutdowns.Entry entry) {
         return entry.reason().startsWith(REASON) && entry.type().equalsIgnoreCase("restart");
+    }
+
+    static boolean isOurRemoval(Shutdowns.Entry entry) {
+        return entry.reason().equals(REMOVAL) && entry.type().equalsIgnoreCase("remove");
     }
 
     static Stream<Shutdowns.Entry> registrations(ElasticsearchFacts.Details details) {
@@ -31,24 +40,53 @@ final class ShutdownPlanner {
     }
 
     /** Registers the restarts that wait only for that. */
-    static List<ElasticsearchStep> additions(List<NodePlan> plans) {
-        return plans.stream()
+    static List<ElasticsearchStep> restarts(PlanContext s, List<NodePlan> plans) {
+        return unregistered(s, plans)
                 .filter(plan -> plan.blockedBy().equals(Optional.of(NodeRule.RestartNotRegistered)))
-                .flatMap(plan -> plan.view().member().stream())
-                .<ElasticsearchStep>map(member -> new ElasticsearchStep.RegisterRestart(member.id(), REASON))
+                .<ElasticsearchStep>map(plan -> new ElasticsearchStep.RegisterRestart(id(plan), REASON))
                 .toList();
     }
 
     /**
-     * Removes the registrations that no restart needs. This is also done while the operator may change nothing else,
-     * because a registration keeps its node out of the Service.
+     * Registers removals as late as possible, because that takes a pod out of its Services: after the drain, or before it
+     * if the shards must leave their tier.
      */
     static List<ElasticsearchStep> removals(PlanContext s, List<NodePlan> plans) {
+        return unregistered(s, plans)
+                .filter(plan -> plan.intent() == Remove && needsRemoval(plan, s))
+                .<ElasticsearchStep>map(plan -> new ElasticsearchStep.RegisterRemoval(id(plan), REMOVAL))
+                .toList();
+    }
+
+    private static boolean needsRemoval(NodePlan plan, PlanContext s) {
+        return (plan.isAboutToStop() && !RemovalRules.stops(plan.view(), s))
+                || (plan.passed(NodeRule.NoRoomForShards) && s.tierRemoval().needsRegistration(plan.view()));
+    }
+
+    /** The nodes that are in the cluster and are known to have no registration, which a new one would replace. */
+    static Stream<NodePlan> unregistered(PlanContext s, List<NodePlan> plans) {
+        if (s.facts().isEmpty() || !(s.details().shutdowns() instanceof Shutdowns.Registered)) {
+            return Stream.empty();
+        }
+        return plans.stream()
+                .filter(plan -> plan.view().member().isPresent()
+                        && plan.view().shutdown().isEmpty());
+    }
+
+    private static String id(NodePlan plan) {
+        return plan.view().member().orElseThrow().id();
+    }
+
+    /**
+     * Removes the registrations that no restart or removal needs. This is also done while the operator may change nothing else,
+     * because a registration keeps its node out of the Service.
+     */
+    static List<ElasticsearchStep> ended(PlanContext s, List<NodePlan> plans) {
         if (s.facts().isEmpty()) {
             return List.of();
         }
         return ours(s).stream()
-                .filter(entry -> !isInProgress(entry, s, plans))
+                .filter(entry -> !(isOurRemoval(entry) ? isRemoving(entry, s, plans) : isRestarting(entry, s, plans)))
                 .<ElasticsearchStep>map(entry -> new ElasticsearchStep.ForgetShutdown(entry.nodeId()))
                 .toList();
     }
@@ -63,19 +101,23 @@ final class ShutdownPlanner {
                         || MoveRegistration.neededBy(n, s).isPresent())) {
             return Optional.of(true);
         }
-        return s.facts().map(known -> !ours(s).isEmpty() || !additions(plans).isEmpty());
+        return s.facts().map(known -> !ours(s).isEmpty()
+                || (s.details().shutdowns() instanceof Shutdowns.Blocked
+                        && known.writeBlocks().settings().isEmpty())
+                || !restarts(s, plans).isEmpty()
+                || !removals(s, plans).isEmpty());
     }
 
     /** Readiness does not count for a node that is back: its readiness port opens only when the registration is gone. */
-    private static boolean isInProgress(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
+    private static boolean isRestarting(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
         Optional<MoveRegistration> move = MoveRegistration.parse(entry.reason());
         if (move.filter(m -> !m.isAwaited(s)).isPresent()) {
             return false;
         }
         Optional<NodePlan> plan =
-                plans.stream().filter(p -> RestartRules.isOf(entry, p.view())).findFirst();
+                plans.stream().filter(p -> isOf(entry, p.view())).findFirst();
         if (plan.isPresent()) {
-            boolean about = plan.get().intent() == Restart && plan.get().passed(NodeRule.VotingConfigurationChanging);
+            boolean about = plan.get().intent() == Restart && plan.get().isAboutToStop();
             return about || !runsInItsPod(plan.get());
         }
         if (move.isPresent()) {
@@ -85,6 +127,28 @@ final class ShutdownPlanner {
         // Elasticsearch does not list the node with its current pod. It may still be restarting while a node
         // that belongs to the cluster is missing.
         return s.nodes().stream().anyMatch(n -> !n.is(Remove) && n.hasBeenMember() && !n.isUp());
+    }
+
+    /** A registration that a drain needs stays as long as the filter: with only that, shards would have no tier. */
+    private static boolean isRemoving(Shutdowns.Entry entry, PlanContext s, List<NodePlan> plans) {
+        Optional<NodePlan> plan =
+                plans.stream().filter(p -> isOf(entry, p.view())).findFirst();
+        if (plan.isEmpty()) {
+            // Elasticsearch still lists a node for a moment after its pod is gone.
+            return s.facts().orElseThrow().nodes().stream()
+                    .anyMatch(member -> member.id().equals(entry.nodeId()));
+        }
+        NodeView node = plan.get().view();
+        return node.is(Remove)
+                && (needsRemoval(plan.get(), s)
+                        || RemovalRules.stops(node, s)
+                        || (s.isDraining(node) && s.tierRemoval().needsRegistration(node)));
+    }
+
+    private static boolean isOf(Shutdowns.Entry entry, NodeView node) {
+        return node.member()
+                .filter(member -> member.id().equals(entry.nodeId()))
+                .isPresent();
     }
 
     private static boolean runsInItsPod(NodePlan node) {

@@ -73,7 +73,11 @@ final class NoProgress {
         if (report.isRed()) {
             parts.add("the cluster is red");
         }
-        report.missing().stream().findFirst().map(NoProgress::whereToLook).ifPresent(parts::add);
+        report.missing().stream()
+                .filter(node -> !node.blockedBy().equals(Optional.of(NodeRule.ShutdownInProgress)))
+                .findFirst()
+                .map(NoProgress::whereToLook)
+                .ifPresent(parts::add);
         if (reconciling.getStatus().equals("True")) {
             parts.add(reconciling.getMessage());
         }

@@ -92,8 +92,8 @@ final class StalledCondition {
         if (refusedStep.isPresent()) {
             return refusedStep;
         }
-        Optional<NodePlan> registered = report.missing().stream()
-                .filter(n -> n.view().isKeptUnreadyByOthers())
+        Optional<NodePlan> registered = report.plan().nodes().stream()
+                .filter(StalledCondition::waitsForRegistrationOfOthers)
                 .findFirst();
         if (registered.isPresent()) {
             return problem(
@@ -131,7 +131,8 @@ final class StalledCondition {
         }
         List<NodePlan> unready =
                 report.missing().stream().filter(n -> staysUnready(report, n)).toList();
-        if (!unready.isEmpty()) {
+        // In a read-only cluster, the cause can be a registration that nobody can read or remove.
+        if (!unready.isEmpty() && !report.plan().readOnly()) {
             return problem(ConditionReason.NodesNotReady, ConditionMessages.unready(unready, report));
         }
         Optional<AllocationExplanation> failed =
@@ -194,6 +195,12 @@ final class StalledCondition {
                         NoProgress.deadline(report).stream(),
                         PlannedChange.deadline(report).stream())
                 .flatMap(moments -> moments);
+    }
+
+    private static boolean waitsForRegistrationOfOthers(NodePlan node) {
+        return (node.intent() != NodePlanStatus.Intent.Remove && node.view().isKeptUnreadyByOthers())
+                || (node.view().isRegisteredByOthers()
+                        && node.blockedBy().equals(Optional.of(NodeRule.RestartNotRegistered)));
     }
 
     private static String withBlockedRestart(String cause, ReconcileResult report) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param settings by key, without the prefix {@code index.routing.allocation.} or {@link ClusterSettings#PREFIX}
  */
 public record AllocationFilters(Map<String, String> settings) {
-    private static final String TIERS = "include._tier_preference";
+    public static final String TIERS = "include._tier_preference";
 
     private record Filter(String attribute, String value) {
         boolean matches(Map<String, String> attributes) {
@@ -52,11 +52,16 @@ public record AllocationFilters(Map<String, String> settings) {
      * @param nodes the roles of all nodes
      */
     public boolean allowTier(Collection<String> roles, Collection<? extends Collection<String>> nodes) {
-        List<String> tiers = values(settings.getOrDefault(TIERS, "")).toList();
+        List<String> tiers = tiers();
         Optional<String> used = tiers.stream()
                 .filter(tier -> nodes.stream().anyMatch(node -> Roles.serve(node, tier)))
                 .findFirst();
         return tiers.isEmpty() || used.filter(tier -> Roles.serve(roles, tier)).isPresent();
+    }
+
+    /** The preferred tiers, in their order. */
+    public List<String> tiers() {
+        return values(settings.getOrDefault(TIERS, "")).toList();
     }
 
     private static Stream<String> values(String list) {

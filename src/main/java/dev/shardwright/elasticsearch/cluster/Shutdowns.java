@@ -27,5 +27,10 @@ public sealed interface Shutdowns {
         public Entry(String nodeId, String type, String reason) {
             this(nodeId, type, reason, Instant.EPOCH, true);
         }
+
+        /** Whether the node leaves for good, so that Elasticsearch moves its shards. */
+        public boolean isRemoval() {
+            return !type.equalsIgnoreCase("restart");
+        }
     }
 }

@@ -28,6 +28,7 @@ final class RollingPlan {
     private static Step stop(Situation s, Node node) {
         return AddressSteps.avoid(s, node)
                 .or(() -> register(s, node))
+                .or(() -> awaitShutdown(s, node))
                 .orElseGet(() -> ScaleSteps.stop(s, node, node.on(s.from()).ordinal()));
     }
 
@@ -40,6 +41,17 @@ final class RollingPlan {
                         "Flush, and register the restart of "
                                 + node.on(s.from()).pod(),
                         node.id()))
+                : Optional.empty();
+    }
+
+    /** Machine learning moves its jobs first. Elasticsearch limits that to ten minutes. */
+    private static Optional<Step> awaitShutdown(Situation s, Node node) {
+        boolean unfinished = s.facts().stream()
+                .flatMap(facts -> facts.registrations().stream())
+                .anyMatch(entry -> entry.nodeId().equals(node.id()) && !entry.complete());
+        return unfinished && s.isMember(s.from(), node)
+                ? Optional.of(new Step.Wait("Elasticsearch to report the shutdown of "
+                        + node.on(s.from()).pod() + " as complete: see GET _nodes/shutdown"))
                 : Optional.empty();
     }
 

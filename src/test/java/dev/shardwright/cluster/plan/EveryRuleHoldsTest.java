@@ -6,6 +6,7 @@ import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.Shutdowns.Entry;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -180,6 +181,9 @@ class EveryRuleHoldsTest {
                                 .answers(a -> a.excluded("es-old-0")),
                         "es-master-2"));
         cases.put(NodeRule.RestartNotRegistered, new Case(restart().answers(Answer::shutdowns), "es-data-2"));
+        cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
+        Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownPlanner.REASON, Fixtures.NOW, false);
+        cases.put(NodeRule.ShutdownInProgress, new Case(restart().answers(a -> a.shutdowns(unfinished)), "es-data-2"));
         return cases;
     }
 
@@ -245,6 +249,7 @@ class EveryRuleHoldsTest {
             case VolumeNotMoved -> Optional.of(NodeRule.MaxSurgeReached);
             case NoRoomForShards -> Optional.of(NodeRule.DrainInProgress);
             case HigherOrdinalNotDraining -> Optional.of(NodeRule.HigherOrdinalNotRemoved);
+            case HigherOrdinalNotRemoved -> Optional.of(NodeRule.ShutdownInProgress);
             default -> Optional.empty();
         };
     }

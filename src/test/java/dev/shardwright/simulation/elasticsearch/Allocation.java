@@ -78,6 +78,7 @@ public final class Allocation {
         return node.holdsShards()
                 && !shard.isOn(node)
                 && isEnabled(copy)
+                && !routing.registrations().isRemoved(node)
                 && !isFilteredOut(shard.index(), node)
                 && routing.isInTier(shard.index(), node)
                 && isNewEnough(shard, node)
@@ -96,6 +97,9 @@ public final class Allocation {
         }
         if (isFilteredOut(shard.index(), node)) {
             refusals.put("filter", "the node matches a filter of [cluster.routing.allocation.exclude]");
+        }
+        if (routing.registrations().isRemoved(node)) {
+            refusals.put("node_shutdown", "the removal of the node is registered");
         }
         if (!routing.isInTier(shard.index(), node)) {
             refusals.put("data_tier", "the node is not in the preferred tier of the index");
@@ -116,6 +120,7 @@ public final class Allocation {
     boolean keeps(Shard shard, Copy copy, Routing routing) {
         EsNode node = copy.node().orElseThrow();
         return !isFilteredOut(shard.index(), node)
+                && !routing.registrations().isRemoved(node)
                 && routing.isInTier(shard.index(), node)
                 && (shard.index().isPartiallyMounted() || used(node, routing) <= watermark(node, "high"))
                 && AwarenessDecider.allows(awareness(), shard, copy, node, cluster.members());

@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +70,10 @@ final class Answers {
                         .map(n -> new Member(n.id(), n.process(), n.name(), n.roles(), attributes(n)))
                         .toList(),
                 List.copyOf(cluster.votes().config()),
-                cluster.votes().exclusions());
+                cluster.votes().exclusions(),
+                cluster.routing().registrations().isReadOnly()
+                        ? new WriteBlocks(List.of(), List.of("cluster.blocks.read_only"))
+                        : WriteBlocks.NONE);
     }
 
     List<NodeVersion> versions() {

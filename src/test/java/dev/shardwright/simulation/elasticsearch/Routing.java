@@ -7,7 +7,6 @@ import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +28,7 @@ public final class Routing {
     private final Allocation allocation;
     private final List<Index> indices = new ArrayList<>();
     private final List<Shard> shards = new ArrayList<>();
-    private final Map<String, Shutdowns.Entry> shutdowns = new LinkedHashMap<>(); // by node id
-    private final Registrations registrations = new Registrations(shutdowns);
+    private final Registrations registrations;
     private int allocations;
 
     Routing(VirtualClock clock, SeededRandom random, Trace trace, SimElasticsearch cluster) {
@@ -39,6 +37,7 @@ public final class Routing {
         this.trace = trace;
         this.cluster = cluster;
         this.allocation = new Allocation(cluster);
+        this.registrations = new Registrations(clock, random.split(), cluster);
     }
 
     /** Creates an index. Its shard copies are unassigned at first. */
@@ -66,7 +65,7 @@ public final class Routing {
 
     /** The registered node shutdowns, by node id. */
     public Map<String, Shutdowns.Entry> shutdowns() {
-        return shutdowns;
+        return registrations.records();
     }
 
     public Registrations registrations() {
@@ -75,7 +74,7 @@ public final class Routing {
 
     /** Marks the copies of a node that has left as unassigned, and promotes replicas. */
     void left(EsNode node) {
-        boolean announced = shutdowns.containsKey(node.id());
+        boolean announced = shutdowns().containsKey(node.id()) && !registrations.isRemoved(node);
         long delay = announced ? SHUTDOWN_DELAY : INDEX_DELAY;
         for (Shard shard : shards) {
             for (Copy copy : shard.copies()) {
@@ -133,9 +132,13 @@ public final class Routing {
         return index.tiers().isEmpty() || tier(index).filter(node::serves).isPresent();
     }
 
+    /** From 8.11, a node whose removal is registered does not count for its tier. */
     private Optional<String> tier(Index index) {
+        boolean seesRemovals =
+                cluster.master().filter(n -> n.version().atLeast(8, 11)).isPresent();
         return index.tiers().stream()
-                .filter(tier -> cluster.members().stream().anyMatch(n -> n.serves(tier)))
+                .filter(tier -> cluster.members().stream()
+                        .anyMatch(n -> n.serves(tier) && !(seesRemovals && registrations.isRemoved(n))))
                 .findFirst();
     }
 
@@ -150,7 +153,7 @@ public final class Routing {
         // Auto-expanded replicas do not count nodes of other tiers, or that allocation filters exclude. A node that has
         // failed counts until the master notices that.
         long nodes = cluster.members().stream()
-                .filter(EsNode::holdsShards)
+                .filter(n -> n.holdsShards() && !registrations.isRemoved(n))
                 .filter(n -> !allocation.isFilteredOut(shard.index(), n) && isInTier(shard.index(), n))
                 .count();
         int wanted = 1 + shard.index().replicas(nodes);

@@ -37,6 +37,7 @@ public final class Guarantees implements OperatorWrites {
                 new HealthyBeforeRestart(),
                 new RelocationsFinish(),
                 new RestartAnnounced(),
+                new ShutdownPrepared(),
                 new MastersLast(),
                 new ColderTiersFirst(),
                 new RestartHasReason(),

@@ -11,8 +11,6 @@ import org.elasticsearch.ResourceNotFoundException;
 import org.elasticsearch.action.ActionListener;
 import org.elasticsearch.action.ActionType;
 import org.elasticsearch.cluster.ClusterState;
-import org.elasticsearch.cluster.block.ClusterBlockException;
-import org.elasticsearch.cluster.block.ClusterBlockLevel;
 import org.elasticsearch.cluster.metadata.Metadata;
 import org.elasticsearch.cluster.metadata.NodesShutdownMetadata;
 import org.elasticsearch.cluster.metadata.SingleNodeShutdownMetadata;
@@ -28,6 +26,9 @@ public final class Shutdowns {
     static final ActionType<MapResponse> PUT = MapAction.type("cluster:admin/shutdown/create");
     static final ActionType<MapResponse> GET = MapAction.type("cluster:admin/shutdown/get");
     static final ActionType<MapResponse> DELETE = MapAction.type("cluster:admin/shutdown/delete");
+
+    /** The server accepts any setting below cluster.metadata. */
+    private static final String BUSY = "cluster.metadata.test_plugins_busy";
 
     private Shutdowns() {}
 
@@ -124,16 +125,14 @@ public final class Shutdowns {
         }
     }
 
-    /** Lists records. Their status comes from the routing table alone. */
+    /**
+     * Lists records. Like a change, this is refused while the cluster is read-only. The status of shards comes from the
+     * routing table alone. Plugins are IN_PROGRESS while the cluster has the setting {@code BUSY}.
+     */
     public static final class Get extends MapAction {
         @Inject
         public Get(Services node) {
             super(GET, node);
-        }
-
-        @Override
-        protected ClusterBlockException checkBlock(MapRequest request, ClusterState state) {
-            return state.blocks().globalBlockedException(ClusterBlockLevel.METADATA_READ);
         }
 
         @Override
@@ -159,12 +158,13 @@ public final class Shutdowns {
                 json.put("allocation_delay", record.getAllocationDelay().getStringRep());
             }
             json.put("shutdown_startedmillis", record.getStartedAtMillis());
-            json.put("status", status);
+            boolean busy = state.metadata().settings().getAsBoolean(BUSY, false);
+            json.put("status", busy ? "IN_PROGRESS" : status);
             json.put(
                     "shard_migration",
                     new HashMap<>(Map.of("status", status, "shard_migrations_remaining", remaining)));
             json.put("persistent_tasks", new HashMap<>(Map.of("status", "COMPLETE")));
-            json.put("plugins", new HashMap<>(Map.of("status", "COMPLETE")));
+            json.put("plugins", new HashMap<>(Map.of("status", busy ? "IN_PROGRESS" : "COMPLETE")));
             return json;
         }
     }
