@@ -174,6 +174,20 @@ spec:
           annotations:
             summary: 'The certificate {{ $labels.certificate }} of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} expires in {{ $value | humanizeDuration }}.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/CertificateEnds.md
+        # The operator has already tried for 30 seconds.
+        - alert: ApiKeysNotEnded
+          expr: max by (namespace, cluster) (shardwright_api_keys_overdue) == 1
+          labels: {severity: warning}
+          annotations:
+            summary: 'API keys of deleted or changed ElasticUsers may still be valid in Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }}.'
+            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ApiKeysNotEnded.md
+        - alert: ApiKeysNotEnded
+          expr: max by (namespace, cluster) (shardwright_api_keys_overdue) == 1
+          for: 15m
+          labels: {severity: critical}
+          annotations:
+            summary: 'API keys of deleted or changed ElasticUsers may have stayed valid for 15 minutes in Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }}.'
+            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ApiKeysNotEnded.md
         - alert: BackupTooOld
           expr: shardwright_snapshot_schedule_overdue_timestamp_seconds < time()
           for: 1h

@@ -88,6 +88,11 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         return monitor.statistics(cluster);
     }
 
+    /** For each cluster that has had an ElasticUser, whether API keys that should have ended may still be valid. */
+    public Map<ResourceID, Boolean> keysOverdue() {
+        return directory.realms().keysOverdue();
+    }
+
     @Override
     public UpdateControl<ElasticCluster> reconcile(ElasticCluster cluster, Context<ElasticCluster> context) {
         return errors.unreadable(cluster, context)

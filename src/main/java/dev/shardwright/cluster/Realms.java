@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /** What the controller of ElasticUsers needs to know about running clusters. Each reconcile of a cluster updates it. */
 public final class Realms {
     private final Map<ResourceID, Realm> realms = new ConcurrentHashMap<>();
+    private final Map<ResourceID, Boolean> keysOverdue = new ConcurrentHashMap<>();
     private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
 
     /**
@@ -48,6 +49,16 @@ public final class Realms {
         listeners.add(changed);
     }
 
+    /** The controller of ElasticUsers says whether API keys that should have ended may still be valid. */
+    public void setKeysOverdue(ResourceID cluster, boolean overdue) {
+        keysOverdue.put(cluster, overdue);
+    }
+
+    /** What it has said, for each cluster that has had an ElasticUser. */
+    Map<ResourceID, Boolean> keysOverdue() {
+        return Map.copyOf(keysOverdue);
+    }
+
     void update(ResourceID cluster, Realm realm) {
         if (!realm.equals(realms.put(cluster, realm))) {
             listeners.forEach(listener -> listener.accept(cluster));
@@ -55,6 +66,7 @@ public final class Realms {
     }
 
     void forget(ResourceID cluster) {
+        keysOverdue.remove(cluster);
         if (realms.remove(cluster) != null) {
             listeners.forEach(listener -> listener.accept(cluster));
         }

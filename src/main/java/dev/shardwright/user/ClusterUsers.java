@@ -62,6 +62,7 @@ final class ClusterUsers implements AutoCloseable {
     private RoleCatalog roles;
     private NodeLogins nodes;
     private KeySweep sweep;
+    private KeyReport keyReport;
     private Optional<SecurityApi> api = Optional.empty();
     private Instant usersAdded = Instant.MIN;
 
@@ -105,9 +106,6 @@ final class ClusterUsers implements AutoCloseable {
                     reports.write(user, UserReport.notReady(AdmissionRule.withoutCluster(user)), Optional.empty()));
             return users.isEmpty() ? Optional.empty() : Optional.of(IDLE); // The users become Stalled after some time.
         }
-        if (!Unreadable.in(cluster.get()).isEmpty()) {
-            return Optional.of(IDLE); // a grant may be missing from it
-        }
         Optional<Realm> realm = around.realms().apply(id).filter(found -> found.uid()
                 .equals(cluster.get().getMetadata().getUid()));
         forgetEarlier(cluster.get());
@@ -116,7 +114,8 @@ final class ClusterUsers implements AutoCloseable {
                 && realm.flatMap(Realm::accountsVersion).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Round(cluster.get(), realm, users).run());
+        Round round = new Round(cluster.get(), realm, users);
+        return Optional.of(Unreadable.in(cluster.get()).isEmpty() ? round.run() : round.withUnreadableCluster());
     }
 
     private void forgetEarlier(ElasticCluster cluster) {
@@ -125,7 +124,8 @@ final class ClusterUsers implements AutoCloseable {
             store = new AccountStore(around.objects(), around.random());
             roles = new RoleCatalog();
             nodes = new NodeLogins();
-            sweep = new KeySweep();
+            sweep = new KeySweep(this::now);
+            keyReport = new KeyReport(around.objects());
         }
     }
 
@@ -186,6 +186,19 @@ final class ClusterUsers implements AutoCloseable {
             return next;
         }
 
+        /** A grant may be missing from it, so nothing is changed. */
+        Duration withUnreadableCluster() {
+            Set<String> existing = users.stream().map(UserNames::account).collect(Collectors.toSet());
+            Optional<Accounts> stored = store.load(cluster, realm.flatMap(Realm::accountsVersion));
+            if (stored.isPresent()
+                    && (stored.get().keysToEnd().isPresent()
+                            || !existing.containsAll(stored.get().byName().keySet()))) {
+                sweep.cannotRun("The operator cannot read the ElasticCluster: correct what its conditions name");
+            }
+            reportKeys();
+            return IDLE;
+        }
+
         /** The accounts are stored first, so that no request to Elasticsearch delays the end of a password. */
         private Duration serve() {
             secrets.forgetOld(now());
@@ -193,6 +206,10 @@ final class ClusterUsers implements AutoCloseable {
             Accounts stored = accounts;
             Optional<Finding> unsaved = update(stored.trust());
             if (realm.isEmpty()) {
+                if (accounts.keysToEnd().isPresent()) {
+                    sweep.cannotRun("The operator knows no node of the cluster: see the conditions of the ElasticCluster");
+                }
+                reportKeys();
                 reportWithoutNodes(unsaved);
                 return IDLE;
             }
@@ -212,12 +229,13 @@ final class ClusterUsers implements AutoCloseable {
                 update(trust(results));
             }
             if (store.exists()) {
-                sweep.run(connection, cluster, accounts, now()).ifPresent(this::doubtKeysBesides);
+                sweep.run(connection, cluster, accounts).ifPresent(scan -> swept(scan, unsaved.isEmpty()));
+                reportKeys();
             }
             results.forEach(result -> write(result.user(), result.report()));
             boolean busy = results.size() < admitted.size()
                     || results.stream().anyMatch(result -> endsSoon(result.user(), result.report()));
-            return busy ? SOON : Collections.min(List.of(IDLE, sweep.pause(now())));
+            return busy ? SOON : Collections.min(List.of(IDLE, sweep.pause(accounts)));
         }
 
         /** Applies the rules to all accounts, and stores them. Returns the refusal of the API server, if there is one. */
@@ -238,7 +256,11 @@ final class ClusterUsers implements AutoCloseable {
                     next.put(name, account);
                 }
             });
-            accounts = accounts.with(trust, next);
+            accounts = KeyRule.withLosses(accounts, accounts.with(trust, next), now);
+            return save();
+        }
+
+        private Optional<Finding> save() {
             try {
                 store.save(cluster, accounts);
                 return Optional.empty();
@@ -289,6 +311,26 @@ final class ClusterUsers implements AutoCloseable {
             return distributed && !accounts.trust().map(Distributed::digest).equals(Optional.of(digest))
                     ? Optional.of(new Distributed(digest, now()))
                     : accounts.trust();
+        }
+
+        private void swept(KeyScan scan, boolean canSave) {
+            doubtKeysBesides(scan.valid());
+            if (canSave
+                    && accounts.keysToEnd()
+                            .filter(until -> !scan.started().isBefore(until))
+                            .isPresent()) {
+                accounts = accounts.withKeysToEnd(Optional.empty());
+                save(); // After a refusal, the next scan does this again.
+            }
+        }
+
+        private void reportKeys() {
+            if (link.is(ConnectionReason.ClusterHibernated)) {
+                sweep.postpone();
+                keyReport.withhold(cluster);
+            } else if (store.exists()) {
+                keyReport.write(cluster, sweep.overdue(), now());
+            }
         }
 
         /** Somebody may have invalidated a key. The nodes are asked about it again. */

@@ -69,7 +69,7 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
 
     @Override
     public List<EventSource<?, ElasticUser>> prepareEventSources(EventSourceContext<ElasticUser> context) {
-        KubernetesUserObjects created = new KubernetesUserObjects(client, clock, link, context);
+        KubernetesUserObjects created = new KubernetesUserObjects(client, clock, link, realms, context);
         objects = Optional.of(created);
         // A cluster can have API keys of users that were deleted while no operator ran.
         realms.onChange(loops::wake);

@@ -6,9 +6,14 @@ import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
 import dev.shardwright.kubernetes.UserNames;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which API keys are invalidated: those of an account that this cluster has or has had, unless the account
@@ -16,7 +21,7 @@ import java.util.Set;
  */
 final class KeyRule {
     /** The file realm, and the realm of a key that was created with another key. A user of another realm can have any name. */
-    private static final Set<String> REALMS = Set.of("file1", "_es_api_key");
+    static final Set<String> REALMS = Set.of("file1", "_es_api_key");
 
     private KeyRule() {}
 
@@ -29,13 +34,46 @@ final class KeyRule {
                 .isPresent();
     }
 
+    /** By user name, since when the keys are justified that an application creates with its password. */
+    static Map<String, Instant> ownKeysSince(Accounts accounts) {
+        Map<String, Instant> since = new HashMap<>();
+        accounts.byName().forEach((name, account) -> {
+            UserNames.withPassword(name).forEach(owner -> since.put(owner, account.ownKeysSince()));
+        });
+        return since;
+    }
+
+    /**
+     * The next accounts, with a note if keys have lost their justification. It is stored in the same write, so that a
+     * later operator knows about them also if Elasticsearch does not list keys.
+     */
+    static Accounts withLosses(Accounts before, Accounts next, Instant now) {
+        Stream<Instant> losses = before.byName().entrySet().stream()
+                .flatMap(account -> loss(account.getValue(), next.byName().get(account.getKey()), now).stream());
+        return next.withKeysToEnd(
+                Stream.concat(before.keysToEnd().stream(), losses).max(Comparator.naturalOrder()));
+    }
+
+    /** Nodes accept a removed password or role for some time, and an application can create keys with it. */
+    private static Optional<Instant> loss(Account before, Account after, Instant now) {
+        if (after == null || !after.ownKeysSince().equals(before.ownKeysSince())) {
+            return Optional.of(now.plus(AccountRule.LOADING));
+        }
+        return delivered(after).containsAll(delivered(before)) ? Optional.empty() : Optional.of(now);
+    }
+
+    /** The IDs of the keys that the operator has given to the application, and that have not ended. */
+    static Set<String> delivered(Account account) {
+        Set<String> keys = new HashSet<>(account.earlierKeys().keySet());
+        account.key().ifPresent(keys::add);
+        return keys;
+    }
+
     private static boolean isJustified(KeyInfo key, ElasticCluster cluster, String name, Account account) {
         if (!key.owner().equals(UserNames.issuer(name))) {
             // The application has created it with its password.
             return !key.created().isBefore(account.ownKeysSince());
         }
-        boolean delivered = account.key().equals(Optional.of(key.id()))
-                || account.earlierKeys().containsKey(key.id());
-        return delivered && AccessRule.allows(cluster, account.namespace(), key.roles());
+        return delivered(account).contains(key.id()) && AccessRule.allows(cluster, account.namespace(), key.roles());
     }
 }

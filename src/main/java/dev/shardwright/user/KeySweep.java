@@ -3,79 +3,159 @@ package dev.shardwright.user;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.Accounts;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.SecurityApi;
-import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
-import dev.shardwright.kubernetes.UserNames;
+import dev.shardwright.kubernetes.ShortList;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Invalidates the API keys of one cluster that {@link KeyRule} does not justify. One request lists those of all users. */
+/** Decides when the API keys of one cluster are scanned, and knows whether one that must end may still be valid. */
 final class KeySweep {
     private static final Logger LOG = LoggerFactory.getLogger(KeySweep.class);
     private static final Duration IDLE = Duration.ofSeconds(60);
     private static final Duration OFTEN = Duration.ofSeconds(10);
 
-    private Instant last = Instant.MIN;
-    private boolean failed;
+    /** After this time, the alert still needs a scrape and an evaluation to fire within two minutes. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Until then, nodes may accept a removed password, with which an application can create keys. */
-    private Instant oftenUntil = Instant.MIN;
+    /** A scan continues in the next round, so that it does not delay the end of a password. */
+    private static final Duration LONGEST = Duration.ofSeconds(10);
 
-    private Map<String, Account> sweptFor = Map.of();
+    /** A page has room for the delivered keys, and for so many others. */
+    private static final int ROOM = 100;
+
+    private static final int ROOM_TO_END_MANY = 1000;
+
+    private final InstantSource clock;
+    private Optional<KeyScan> last = Optional.empty();
+    private Map<String, Account> scannedFor = Map.of();
     private long generation = -1;
 
-    /** When the next sweep is due, if nothing changes. */
-    Duration pause(Instant now) {
-        return failed || now.isBefore(oftenUntil) ? OFTEN : IDLE;
+    /** Since when a key that must end may be valid; empty if there is none. */
+    private Optional<Instant> openSince = Optional.empty();
+
+    /** The accounts with such keys, as far as they are known. */
+    private final Set<String> owners = new TreeSet<>();
+
+    private String cause = "";
+
+    KeySweep(InstantSource clock) {
+        this.clock = clock;
     }
 
-    /** Returns the IDs of the keys that stay valid; empty if it was not due or has failed. */
-    Optional<Set<String>> run(SecurityApi api, ElasticCluster cluster, Accounts accounts, Instant now) {
-        if (sweptFor.entrySet().stream()
-                .anyMatch(before ->
-                        hasLostAccess(before.getValue(), accounts.byName().get(before.getKey())))) {
-            oftenUntil = now.plus(AccountRule.LOADING).plus(OFTEN);
+    /** The time between two scans, if nothing changes. */
+    Duration pause(Accounts accounts) {
+        if (last.filter(scan -> !scan.isOver() || hasMore(scan)).isPresent()) {
+            return Duration.ZERO;
         }
-        boolean changed = !accounts.byName().equals(sweptFor)
-                || generation != cluster.getMetadata().getGeneration();
-        if (!changed && now.isBefore(last.plus(pause(now)))) {
+        return accounts.keysToEnd().isPresent() || last.filter(KeyScan::isClean).isEmpty() ? OFTEN : IDLE;
+    }
+
+    /** Returns a scan that has ended now and has left no key; empty if none was due, or it goes on or has failed. */
+    Optional<KeyScan> run(SecurityApi api, ElasticCluster cluster, Accounts accounts) {
+        Instant end = clock.instant().plus(LONGEST);
+        while (clock.instant().isBefore(end) && isDue(cluster, accounts)) {
+            KeyScan scan = last.filter(known -> !known.isOver()).orElseGet(() -> begin(cluster, accounts));
+            scan.nextPage(api, cluster, accounts);
+            if (scan.isClean()) {
+                openSince = Optional.empty();
+                owners.clear();
+                cause = "";
+                return Optional.of(scan);
+            }
+            note(scan, cluster);
+            if (scan.isOver() && scan.failure().isPresent()) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** No scan is possible, although keys must end. */
+    void cannotRun(String why) {
+        open(clock.instant());
+        cause = why;
+    }
+
+    /** The time until keys are overdue begins again. */
+    void postpone() {
+        openSince = openSince.map(since -> clock.instant());
+    }
+
+    /** The message for keys that should have ended by now, and may be valid; empty if there are none. */
+    Optional<String> overdue() {
+        if (openSince.isEmpty() || clock.instant().isBefore(openSince.get().plus(PATIENCE))) {
             return Optional.empty();
         }
-        last = now;
-        sweptFor = Map.copyOf(accounts.byName());
-        generation = cluster.getMetadata().getGeneration();
-        Reply<Set<String>> valid = api.keys(UserNames.PREFIX).then(outcome -> switch (outcome) {
-            case Outcome.Accepted<List<KeyInfo>>(var keys) -> invalidate(api, keys, cluster, accounts);
-            // For example, API keys are disabled. Nobody can use one then.
-            case Outcome.Refused<List<KeyInfo>> refused -> Reply.answer(Set.of());
-        });
-        if (valid instanceof Reply.Failure<Set<String>> failure && !failed) {
-            LOG.info("API keys of {} cannot be checked now: {}", ResourceID.fromResource(cluster), failure.message());
+        List<String> users = owners.stream().map(name -> name.replace('_', '/')).toList();
+        return Optional.of("API keys of ElasticUsers should have ended, and may still be valid"
+                + (users.isEmpty() ? "" : " (" + ShortList.of(users) + ")") + ". "
+                + (cause.isEmpty() ? "There are many, and the operator is invalidating them" : cause));
+    }
+
+    private boolean isDue(ElasticCluster cluster, Accounts accounts) {
+        return last.isEmpty()
+                || !accounts.byName().equals(scannedFor)
+                || generation != cluster.getMetadata().getGeneration()
+                || !clock.instant().isBefore(last.get().started().plus(pause(accounts)));
+    }
+
+    private KeyScan begin(ElasticCluster cluster, Accounts accounts) {
+        Instant now = clock.instant();
+        // What an earlier process has left open is already late.
+        accounts.keysToEnd().ifPresent(until -> open(last.isEmpty() && until.isBefore(now) ? until : now));
+        if (generation != cluster.getMetadata().getGeneration() && mayHaveLostGrant(cluster, accounts)) {
+            open(now);
         }
-        failed = valid.asOptional().isEmpty();
-        return valid.asOptional();
+        scannedFor.keySet().stream()
+                .filter(name -> !accounts.byName().containsKey(name))
+                .forEach(owners::add);
+        int delivered = accounts.byName().values().stream()
+                .mapToInt(account -> KeyRule.delivered(account).size())
+                .sum();
+        KeyScan scan = new KeyScan(
+                now, delivered + (last.filter(KeySweep::hasMore).isPresent() ? ROOM_TO_END_MANY : ROOM));
+        last = Optional.of(scan);
+        scannedFor = Map.copyOf(accounts.byName());
+        generation = cluster.getMetadata().getGeneration();
+        return scan;
     }
 
-    private static boolean hasLostAccess(Account before, Account after) {
-        return after == null || !after.ownKeysSince().equals(before.ownKeysSince());
+    /** A replaced key can have a role that its account no longer has, and only Elasticsearch knows which. */
+    private static boolean mayHaveLostGrant(ElasticCluster cluster, Accounts accounts) {
+        return accounts.byName().values().stream()
+                .anyMatch(account -> !account.earlierKeys().isEmpty()
+                        && !account.namespace().equals(cluster.getMetadata().getNamespace()));
     }
 
-    private static Reply<Set<String>> invalidate(
-            SecurityApi api, List<KeyInfo> keys, ElasticCluster cluster, Accounts accounts) {
-        Map<Boolean, List<String>> ends = keys.stream()
-                .collect(Collectors.partitioningBy(
-                        key -> KeyRule.mustEnd(key, cluster, accounts),
-                        Collectors.mapping(KeyInfo::id, Collectors.toList())));
-        return api.invalidate(ends.get(true)).then(done -> Reply.answer(Set.copyOf(ends.get(false))));
+    private void note(KeyScan scan, ElasticCluster cluster) {
+        if (!scan.left().isEmpty()) {
+            open(scan.started());
+            owners.addAll(scan.left());
+        }
+        if (scan.failure().isPresent() && cause.isEmpty()) {
+            LOG.info("API keys of {}: {}", ResourceID.fromResource(cluster), scan.failure().get());
+        }
+        if (scan.isOver() || scan.failure().isPresent()) {
+            cause = scan.failure().orElse("");
+        }
+    }
+
+    private void open(Instant since) {
+        if (openSince.isEmpty()) {
+            openSince = Optional.of(since);
+        }
+    }
+
+    private static boolean hasMore(KeyScan scan) {
+        return scan.failure().isEmpty() && !scan.left().isEmpty();
     }
 }

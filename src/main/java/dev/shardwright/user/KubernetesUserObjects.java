@@ -6,6 +6,7 @@ import dev.shardwright.api.user.ElasticUserSpec;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserClusterRef;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.cluster.Realms;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
@@ -43,6 +44,7 @@ final class KubernetesUserObjects implements UserObjects {
     private final KubernetesClient client;
     private final InstantSource clock;
     private final ClusterLink link;
+    private final Realms realms;
     private final IndexerResourceCache<ElasticUser> users;
     private final InformerEventSource<ElasticCluster, ElasticUser> clusters;
     private final LabelledObjects<ElasticUser> secrets;
@@ -56,10 +58,11 @@ final class KubernetesUserObjects implements UserObjects {
 
     /** Creates the caches; the framework starts them. */
     KubernetesUserObjects(
-            KubernetesClient client, InstantSource clock, ClusterLink link, EventSourceContext<ElasticUser> context) {
+            KubernetesClient client, InstantSource clock, ClusterLink link, Realms realms, EventSourceContext<ElasticUser> context) {
         this.client = client;
         this.clock = clock;
         this.link = link;
+        this.realms = realms;
         this.users = context.getPrimaryCache();
         this.clusters = new InformerEventSource<>(
                 InformerConfigurations.on(ElasticCluster.class, ElasticUser.class)
@@ -172,6 +175,16 @@ final class KubernetesUserObjects implements UserObjects {
             return new Written(replaced, result);
         });
         writeEvents(user, status);
+    }
+
+    @Override
+    public void writeEvent(ElasticCluster cluster, EventWriter.Type type, UserReason reason, String message) {
+        events.write(cluster, type, reason, message, clock.instant());
+    }
+
+    @Override
+    public void setKeysOverdue(ElasticCluster cluster, boolean overdue) {
+        realms.setKeysOverdue(ResourceID.fromResource(cluster), overdue);
     }
 
     void forget(ResourceID user) {

@@ -3,7 +3,9 @@ package dev.shardwright.user;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
+import dev.shardwright.api.user.UserReason;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.kubernetes.status.EventWriter;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -44,4 +46,9 @@ interface UserObjects {
 
     /** Writes the status, and events for what is new in it. */
     void report(ElasticUser user, ElasticUserStatus status);
+
+    void writeEvent(ElasticCluster cluster, EventWriter.Type type, UserReason reason, String message);
+
+    /** Sets the metric that says whether API keys that should have ended may still be valid. */
+    void setKeysOverdue(ElasticCluster cluster, boolean overdue);
 }

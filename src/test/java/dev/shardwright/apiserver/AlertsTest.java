@@ -30,6 +30,7 @@ class AlertsTest {
     /** A cluster without problems. A value for each minute: 1x600 is 1 for ten hours. */
     private static final Map<String, String> HEALTHY = Map.ofEntries(
             Map.entry("shardwright_leader{}", "1x600"),
+            Map.entry("shardwright_api_keys_overdue" + CLUSTER, "0x600"),
             Map.entry(condition("ElasticCluster", "Ready", "True", "AllNodesReady"), "1x600"),
             Map.entry(condition("ElasticCluster", "Stalled", "False", "NoActionNeeded"), "1x600"),
             Map.entry(condition("SnapshotRepository", "Ready", "True", "Verified"), "1x600"),
@@ -151,6 +152,11 @@ class AlertsTest {
                 Map.of(
                         plan("es-data-1", "Keep", "Starting", "none"), "1x5 stale",
                         plan("es-data-1", "Keep", "Failing", "none"), "_x5 1x20"));
+        fault(1, "ApiKeysNotEnded warning", Map.of("shardwright_api_keys_overdue" + CLUSTER, "0 1x9"));
+        fault(
+                16,
+                "ApiKeysNotEnded critical, ApiKeysNotEnded warning",
+                Map.of("shardwright_api_keys_overdue" + CLUSTER, "1x30"));
         fault(31, "ShardsStuck warning", Map.of("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "2x60"));
         fault(61, "ShardLimitNear warning", Map.of("elasticsearch_cluster_health_active_shards" + CLUSTER, "2800x90"));
         fault(16, "HeapHigh warning", Map.of(of("elasticsearch_jvm_memory_used_bytes", NODE, "area='heap'"), "930x60"));
@@ -230,6 +236,14 @@ class AlertsTest {
             fault(11, "OperatorStuck warning", stalled);
             fault(70, "OperatorStuck warning", stalled);
         }
+        run();
+    }
+
+    @Test
+    void theAlertAboutKeysEndsWithThem() throws IOException, InterruptedException {
+        Map<String, String> ended = new TreeMap<>(HEALTHY);
+        ended.put("shardwright_api_keys_overdue" + CLUSTER, "1x20 0x9");
+        expect(test("ended", ended), 21, List.of());
         run();
     }
 

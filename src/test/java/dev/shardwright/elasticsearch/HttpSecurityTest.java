@@ -2,26 +2,31 @@ package dev.shardwright.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.HttpSecurity;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
+import dev.shardwright.elasticsearch.security.SecurityApi.KeyQuery;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answers have the form of those of Elasticsearch 7.17 and 8.19. */
@@ -29,7 +34,11 @@ class HttpSecurityTest {
     private static final Authentication.Basic OWNER = new Authentication.Basic("owner", "secret");
     private static final KeyMark MARK = new KeyMark("shop", "app", "uid", List.of("a\"b"));
     private static final String KEY = """
-            {"id":"%s","creation":1798346091482,"username":"u_1","realm":"file1","metadata":{"shardwright":%s},"_sort":[1798346091482,2]}""";
+            {"id":"%s","creation":1798346091482,"username":"u_1","realm":"file1","metadata":{"shardwright":%s}}""";
+
+    private static final KeyQuery QUERY = new KeyQuery("u_", Set.of("file1"), Map.of(), 100);
+    private static final String DISABLED = """
+            {"error":{"type":"feature_not_enabled_exception","reason":"api keys are not enabled","disabled.feature":"api_keys"}}""";
 
     private TestServer server;
     private HttpSecurity security;
@@ -103,39 +112,97 @@ class HttpSecurityTest {
     }
 
     @Test
-    void listsAllPagesOfKeysWhateverTheirMetadataIs() {
-        server.answers(exchange -> TestServer.send(
-                exchange,
-                200,
-                server.sent().size() == 1
-                        ? page(Collections.nCopies(1000, KEY.formatted("first", "\"text\"")))
-                        : page(List.of(KEY.formatted("last", "{\"roles\":[\"a\"]}")))));
-
-        Outcome<List<KeyInfo>> keys = security.keys("u_").asOptional().orElseThrow();
-
-        assertThat(((Outcome.Accepted<List<KeyInfo>>) keys).value())
-                .hasSize(1001)
+    void listsKeysWhateverTheirMetadataIs() {
+        server.answers(
+                200, page(List.of(KEY.formatted("first", "\"text\""), KEY.formatted("last", "{\"roles\":[\"a\"]}"))));
+        assertThat(security.keys(QUERY).asOptional().orElseThrow())
+                .hasSize(2)
                 .endsWith(new KeyInfo("last", "u_1", "file1", Instant.ofEpochMilli(1798346091482L), List.of("a")));
-        assertThat(server.sent().getLast()).contains("\"search_after\":[1798346091482,2]");
     }
 
     @Test
-    void aClusterWithoutKeysHasAnEmptyList() {
+    void theSearchForKeysIsNotAnExpensiveQueryAndLeavesOutExpiredOnes() {
         server.answers(200, "{\"count\":0}");
-
-        assertThat(security.keys("u_")).isEqualTo(Outcome.accepted(Reply.answer(List.of())));
+        assertThat(security.keys(new KeyQuery("u_", Set.of("file1"), Map.of("u_1", Instant.ofEpochMilli(5)), 100)))
+                .isEqualTo(Reply.answer(List.of()));
+        assertThat(server.sent().getFirst()).endsWith("""
+                {"size":100,"query":{"bool":{"filter":[{"term":{"invalidated":false}},{"terms":{"realm_name":["file1"]}}],\
+                "must_not":[{"range":{"expiration":{"lte":"now"}}},\
+                {"bool":{"filter":[{"terms":{"username":["u_1"]}},{"range":{"creation":{"gte":5}}}]}}]}},\
+                "sort":["username","creation"],"search_after":["u_",253402300799999]}""");
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, true", "1, false"})
-    void keysAreInvalidatedOnlyWithoutErrors(int errors, boolean done) {
-        server.answers(
-                200,
-                "{\"invalidated_api_keys\":[],\"previously_invalidated_api_keys\":[],\"error_count\":" + errors + "}");
+    @Test
+    void theSearchForManyUsersHasFewClausesAndHidesNoOlderKey() throws IOException {
+        Map<String, Instant> unwanted =
+                LongStream.range(0, 500).boxed().collect(Collectors.toMap(String::valueOf, Instant::ofEpochMilli));
+        server.answers(200, "{\"count\":0}");
+        security.keys(new KeyQuery("u_", Set.of("file1"), unwanted, 100));
 
-        assertThat(security.invalidate(List.of("a", "b")).asOptional().isPresent())
-                .isEqualTo(done);
-        assertThat(server.sent()).containsExactly("DELETE /_security/api_key {\"ids\":[\"a\",\"b\"]}");
+        String sent = server.sent().getFirst();
+        List<JsonNode> groups = new JsonMapper()
+                .readTree(sent.substring(sent.indexOf('{')))
+                .at("/query/bool/must_not")
+                .findValues("filter");
+        assertThat(groups).hasSizeLessThanOrEqualTo(200);
+        Map<String, Long> hiddenSince = new HashMap<>();
+        groups.forEach(group -> group.at("/0/terms/username")
+                .forEach(owner -> hiddenSince.put(owner.asText(), group.at("/1/range/creation/gte").asLong())));
+        assertThat(hiddenSince).hasSize(500).allSatisfy((owner, since) -> assertThat(since - Long.parseLong(owner))
+                .isBetween(0L, 2L));
+    }
+
+    @Test
+    void onlyTheAnswerThatKeysAreDisabledMeansThatThereAreNone() {
+        server.answers(400, DISABLED);
+        assertThat(security.keys(QUERY)).isEqualTo(Reply.answer(List.of()));
+
+        server.answers(400, """
+                {"error":{"type":"search_phase_execution_exception","reason":"all shards failed",
+                 "caused_by":{"type":"exception","reason":"too many clauses"}}}""");
+        assertThat(security.keys(QUERY))
+                .isEqualTo(Reply.failure(FailureKind.UNEXPECTED, "exception: too many clauses"));
+    }
+
+    @Test
+    void keysAreDisabledOnlyIfEveryNodeSaysSo() throws IOException {
+        try (TestServer other = TestServer.plain().answers(200, page(List.of(KEY.formatted("a", "{}"))))) {
+            security.retarget(new Target(
+                    List.of(server.endpoint("node"), other.endpoint("other")),
+                    false,
+                    "operator",
+                    "own",
+                    List.of(),
+                    Optional.empty()));
+            server.answers(400, DISABLED);
+            assertThat(security.keys(QUERY).asOptional().orElseThrow()).hasSize(1);
+
+            other.answers(200, "{\"error_count\":0}");
+            assertThat(security.invalidate(List.of("a")).asOptional()).isPresent();
+            assertThat(other.sent().getLast()).startsWith("DELETE");
+
+            other.answers(503, "{}");
+            assertThat(security.keys(QUERY).asOptional()).isEmpty();
+
+            other.answers(400, DISABLED);
+            assertThat(security.keys(QUERY)).isEqualTo(Reply.answer(List.of()));
+            int requests = server.sent().size() + other.sent().size();
+            assertThat(security.keys(QUERY)).isEqualTo(Reply.answer(List.of()));
+            assertThat(server.sent().size() + other.sent().size()).isEqualTo(requests + 1);
+        }
+    }
+
+    @Test
+    void keysAreInvalidatedOnlyWithoutErrors() {
+        server.answers(200, "{\"error_count\":0}");
+        assertThat(security.invalidate(List.of("a", "b")).asOptional()).isPresent();
+        assertThat(server.sent()).singleElement().asString().startsWith("DELETE").endsWith("{\"ids\":[\"a\",\"b\"]}");
+
+        server.answers(200, """
+                {"error_count":1,"error_details":[{"type":"exception","reason":"Error invalidating api key",
+                 "caused_by":{"type":"cluster_block_exception","reason":"index [.security-7] blocked"}}]}""");
+        assertThat(security.invalidate(List.of("a")))
+                .isEqualTo(Reply.failure(FailureKind.UNEXPECTED, "index [.security-7] blocked"));
     }
 
     @ParameterizedTest
@@ -156,7 +223,7 @@ class HttpSecurityTest {
                         security.logIn(server.endpoint("node"), OWNER),
                         security.roles(),
                         security.createKey(OWNER, MARK),
-                        security.keys("u_"),
+                        security.keys(QUERY),
                         security.invalidate(List.of("a"))))
                 .allMatch(reply -> reply instanceof Reply.Failure<?>);
     }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +42,16 @@ final class FakeSecurity implements SecurityApi {
     final Set<String> unlicensed = new HashSet<>();
     final Set<String> serials = new HashSet<>();
     boolean keysDisabled;
+
+    /** The requests that Elasticsearch refuses: keys or invalidate. */
+    final Set<String> refused = new HashSet<>();
+
+    /** How many keys it has listed. */
+    int listed;
+
+    /** Called for each invalidation, so that time can pass. */
+    Runnable invalidating = () -> {};
+
 
     private final InstantSource clock;
     private final Writes writes;
@@ -130,6 +141,9 @@ final class FakeSecurity implements SecurityApi {
     /** The slowest node answers, because it has the oldest files. */
     private <T> Reply<T> any(String request, Function<Node, Reply<T>> answer) {
         requests.add(request);
+        if (refused.contains(request)) {
+            return Reply.failure(FailureKind.UNEXPECTED, "it is blocked");
+        }
         return nodes.reversed().stream()
                 .filter(node -> node.answers)
                 .findFirst()
@@ -198,25 +212,29 @@ final class FakeSecurity implements SecurityApi {
     }
 
     @Override
-    public Reply<Outcome<List<KeyInfo>>> keys(String ownerPrefix) {
-        return any(
-                "keys",
-                node -> keysDisabled
-                        ? disabled()
-                        : Outcome.accepted(Reply.answer(keys.values().stream()
-                                .map(Key::info)
-                                .filter(key -> key.owner().startsWith(ownerPrefix))
-                                .toList())));
+    public Reply<List<KeyInfo>> keys(KeyQuery query) {
+        return any("keys", node -> {
+            List<KeyInfo> page = keys.values().stream()
+                    .map(Key::info)
+                    .filter(key -> !keysDisabled
+                            && key.owner().compareTo(query.after()) > 0
+                            && query.realms().contains(key.realm())
+                            && key.created().isBefore(query.unwanted().getOrDefault(key.owner(), Instant.MAX)))
+                    .sorted(Comparator.comparing(KeyInfo::owner).thenComparing(KeyInfo::created))
+                    .limit(query.size())
+                    .toList();
+            listed += page.size();
+            return Reply.answer(page);
+        });
     }
 
     @Override
     public Reply<Done> invalidate(List<String> keyIds) {
-        return keyIds.isEmpty()
-                ? Reply.answer(new Done())
-                : any("invalidate", node -> {
-                    writes.make(() -> keyIds.forEach(keys::remove));
-                    return Reply.answer(new Done());
-                });
+        return any("invalidate", node -> {
+            invalidating.run();
+            writes.make(() -> keyIds.forEach(keys::remove));
+            return Reply.answer(new Done());
+        });
     }
 
     @Override

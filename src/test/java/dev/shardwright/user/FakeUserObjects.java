@@ -3,9 +3,11 @@ package dev.shardwright.user;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
+import dev.shardwright.api.user.UserReason;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.user.FakeSecurity.Writes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -29,6 +31,8 @@ final class FakeUserObjects implements UserObjects {
     final List<Service> services = new ArrayList<>();
     final List<NetworkPolicy> policies = new ArrayList<>();
     int lists;
+    final List<String> events = new ArrayList<>();
+    boolean keysOverdue;
     final List<String> written = new ArrayList<>();
 
     /** Secrets that an admission policy refuses. */
@@ -129,6 +133,16 @@ final class FakeUserObjects implements UserObjects {
             put(desired);
         });
         return secrets.get(key);
+    }
+
+    @Override
+    public void writeEvent(ElasticCluster about, EventWriter.Type type, UserReason reason, String message) {
+        events.add(type + " " + reason + " " + message);
+    }
+
+    @Override
+    public void setKeysOverdue(ElasticCluster about, boolean overdue) {
+        keysOverdue = overdue;
     }
 
     @Override

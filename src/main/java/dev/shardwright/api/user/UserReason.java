@@ -43,6 +43,12 @@ public enum UserReason implements ExplainedReason {
             "event",
             "the Secret has a new password or API key",
             "let the application read it within ten minutes"),
+    KeysNotEnded(
+            Never,
+            "event",
+            "on the ElasticCluster: API keys of a deleted or changed user should have ended, and may still be valid",
+            "correct the cause in the message: see [the runbook](runbooks/ApiKeysNotEnded.md). The operator tries again"),
+    KeysEnded(Never, "event", "on the ElasticCluster: the keys of `KeysNotEnded` have ended", "no action needed"),
     RoleMissing(
             AtOnce,
             "False",

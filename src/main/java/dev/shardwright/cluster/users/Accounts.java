@@ -33,13 +33,19 @@ import java.util.TreeMap;
  * @param trust the certificate authorities that all these Secrets have
  * @param byName the accounts, by {@link UserNames#account}
  * @param former digests of the names of removed accounts, the latest last
+ * @param keysToEnd set while API keys that have lost their justification may be valid: until when more can be created
  */
 public record Accounts(
-        String sealKey, Optional<Distributed> trust, SortedMap<String, Account> byName, List<String> former) {
+        String sealKey,
+        Optional<Distributed> trust,
+        SortedMap<String, Account> byName,
+        List<String> former,
+        Optional<Instant> keysToEnd) {
     /** Four times the accounts that a cluster can have, in 22 kB. */
     private static final int MOST_FORMER = 2000;
 
     private static final String FORMER = "former";
+    private static final String KEYS_TO_END = "keys-to-end";
     private static final String SEAL_KEY = "seal-key";
     private static final String TRUST = "trust";
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -58,7 +64,7 @@ public record Accounts(
 
     /** Those of a cluster that never had a user. */
     public static Accounts none(String sealKey) {
-        return new Accounts(sealKey, Optional.empty(), new TreeMap<>(), List.of());
+        return new Accounts(sealKey, Optional.empty(), new TreeMap<>(), List.of(), Optional.empty());
     }
 
     /** Reads the Secret. A damaged account is left out, so that it affects no other. Empty if it has no key for seals. */
@@ -71,7 +77,7 @@ public record Accounts(
                 .flatMap(String::lines)
                 .toList();
         return SecretData.text(Optional.of(secret), SEAL_KEY)
-                .map(sealKey -> new Accounts(sealKey, read(secret, TRUST, Distributed.class), accounts, former));
+                .map(sealKey -> new Accounts(sealKey, read(secret, TRUST, Distributed.class), accounts, former, read(secret, KEYS_TO_END, Instant.class)));
     }
 
     /** The next version. It remembers the accounts that it no longer has. */
@@ -85,7 +91,12 @@ public record Accounts(
                 sealKey,
                 nextTrust,
                 next,
-                removed.stream().skip(Math.max(0, removed.size() - MOST_FORMER)).toList());
+                removed.stream().skip(Math.max(0, removed.size() - MOST_FORMER)).toList(),
+                keysToEnd);
+    }
+
+    public Accounts withKeysToEnd(Optional<Instant> until) {
+        return new Accounts(sealKey, trust, byName, former, until);
     }
 
     /** Whether the cluster has this account, or has had it. */
@@ -115,6 +126,7 @@ public record Accounts(
     public Secret secret(ElasticCluster cluster) {
         Map<String, String> texts = new TreeMap<>(Map.of(SEAL_KEY, sealKey));
         trust.ifPresent(distributed -> texts.put(TRUST, text(distributed)));
+        keysToEnd.ifPresent(until -> texts.put(KEYS_TO_END, text(until)));
         if (!former.isEmpty()) {
             texts.put(FORMER, String.join("\n", former));
         }

@@ -100,6 +100,11 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         return send("DELETE", path, Optional.empty(), StrictJson.of(answer), meaning);
     }
 
+    /** A deletion with a body. */
+    public static <A, T> Request<T> delete(String path, ObjectNode json, Class<A> answer, Function<A, T> meaning) {
+        return send("DELETE", path, Optional.of(json.toString()), StrictJson.of(answer), meaning);
+    }
+
     /** A change with free-form content, which the typed client does not support. */
     public static Request<Done> put(String path, ObjectNode json) {
         return send("PUT", path, Optional.of(json.toString()), StrictJson.of(Acknowledged.class), Acknowledged::done);

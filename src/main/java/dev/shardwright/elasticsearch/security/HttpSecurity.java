@@ -1,24 +1,29 @@
 package dev.shardwright.elasticsearch.security;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.PlainText;
+import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyMark;
+import dev.shardwright.elasticsearch.security.SecurityApi.KeyQuery;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +33,18 @@ import java.util.stream.Collectors;
 /** The security API over HTTP. */
 public final class HttpSecurity implements SecurityApi {
     private static final String MARK = "shardwright";
-    private static final int PAGE = 1000;
-
-    /** Applications can create keys without a limit. They must not fill the memory of the operator. */
-    private static final int MOST_KEYS = 50_000;
+    
 
     private static final String QUERY = "/_security/_query/api_key?filter_path=count,api_keys.id,api_keys.username,"
-            + "api_keys.realm,api_keys.creation,api_keys._sort,api_keys.metadata." + MARK + ".roles";
+            + "api_keys.realm,api_keys.creation,api_keys.metadata." + MARK + ".roles";
+
+    private static final String INVALIDATE = "/_security/api_key?filter_path=error_count,error_details";
 
     private final ClusterClient client;
     private Target target;
+
+    /** Nodes that have answered that API keys are disabled. Only a restart changes this. */
+    private final Set<Endpoint> withoutKeys = new HashSet<>();
 
     public HttpSecurity(Target target) {
         this.target = target;
@@ -58,14 +65,24 @@ public final class HttpSecurity implements SecurityApi {
         }
     }
 
+    private record Invalidated(int errorCount, Optional<JsonNode> errorDetails) {
+        Reply<Done> result() {
+            if (errorCount == 0) {
+                return Reply.answer(new Done());
+            }
+            JsonNode error = errorDetails.orElseGet(MissingNode::getInstance).path(0);
+            String cause = error.at("/caused_by/reason").asText(error.path("reason").asText());
+            return Reply.failure(FailureKind.UNEXPECTED, PlainText.of(cause));
+        }
+    }
+
     /** @param metadata an application can write anything there */
     private record Key(
             String id,
             String username,
             String realm,
             long creation,
-            Optional<JsonNode> metadata,
-            @JsonProperty("_sort") JsonNode sort) {
+            Optional<JsonNode> metadata) {
         KeyInfo info() {
             List<String> roles = new ArrayList<>();
             metadata.ifPresent(all -> all.path(MARK).path("roles").forEach(role -> roles.add(role.asText())));
@@ -76,6 +93,7 @@ public final class HttpSecurity implements SecurityApi {
     @Override
     public void retarget(Target other) {
         target = other;
+        withoutKeys.retainAll(other.endpoints());
         client.retarget(other);
     }
 
@@ -140,40 +158,66 @@ public final class HttpSecurity implements SecurityApi {
     }
 
     @Override
-    public Reply<Outcome<List<KeyInfo>>> keys(String ownerPrefix) {
-        return keys(ownerPrefix, Optional.empty(), new ArrayList<>());
-    }
-
-    private Reply<Outcome<List<KeyInfo>>> keys(String ownerPrefix, Optional<JsonNode> after, List<KeyInfo> found) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode().put("size", PAGE);
-        ArrayNode filter = body.putObject("query").putObject("bool").putArray("filter");
-        filter.addObject().putObject("prefix").put("username", ownerPrefix);
-        filter.addObject().putObject("term").put("invalidated", false);
-        body.putArray("sort").add("creation").add("_doc");
-        after.ifPresent(sort -> body.set("search_after", sort));
-        Request<List<Key>> request = Request.post(QUERY, body.toString(), Page.class, Page::keys);
-        return Outcome.then(client.ask(request.refusable()), page -> {
-            page.forEach(key -> found.add(key.info()));
-            return page.size() < PAGE || found.size() >= MOST_KEYS
-                    ? Outcome.accepted(Reply.answer(List.copyOf(found)))
-                    : keys(ownerPrefix, Optional.of(page.getLast().sort()), found);
-        });
+    public Reply<List<KeyInfo>> keys(KeyQuery query) {
+        Request<Optional<List<KeyInfo>>> request = Request.post(
+                QUERY,
+                KeySearch.of(query).toString(),
+                Page.class,
+                page -> Optional.of(page.keys().stream().map(Key::info).toList()));
+        return askWhereEnabled(request).then(keys -> Reply.answer(keys.orElse(List.of())));
     }
 
     @Override
     public Reply<Done> invalidate(List<String> keyIds) {
-        Reply<Done> reply = Reply.answer(new Done());
-        for (int from = 0; from < keyIds.size(); from += PAGE) {
-            List<String> ids = keyIds.subList(from, Math.min(from + PAGE, keyIds.size()));
-            reply = reply.then(done -> client.ask(Request.confirmed(
-                            Map.of(),
-                            typed -> typed.security()
-                                            .invalidateApiKey(keys -> keys.ids(ids))
-                                            .errorCount()
-                                    == 0)
-                    .as(Limits.Kind.SLOW)));
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        keyIds.forEach(body.putArray("ids")::add);
+        Request<Optional<Invalidated>> request = Request.delete(INVALIDATE, body, Invalidated.class, Optional::of);
+        return askWhereEnabled(request.as(Limits.Kind.SLOW))
+                .then(answer -> answer.map(Invalidated::result).orElseGet(() -> Reply.answer(new Done())));
+    }
+
+    /** Empty if all nodes have API keys disabled. It is a setting of each node, and the others accept the keys. */
+    private <T> Reply<Optional<T>> askWhereEnabled(Request<Optional<T>> request) {
+        Request<Outcome<Optional<T>>> refusable = request.accepting(
+                        error -> isDisabled(error) ? Optional.of(Optional.empty()) : Optional.empty())
+                .refusable();
+        Reply<Optional<T>> disabled = Reply.answer(Optional.empty());
+        Reply<Optional<T>> first = withCause(client.ask(refusable));
+        if (!first.equals(disabled) || target.endpoints().size() == 1) {
+            return first;
         }
-        return reply;
+        Reply<Optional<T>> result = disabled;
+        for (Endpoint node : target.endpoints()) {
+            if (withoutKeys.contains(node)) {
+                continue;
+            }
+            Reply<Optional<T>> reply = withCause(client.askOnly(node, refusable));
+            if (reply.equals(disabled)) {
+                withoutKeys.add(node);
+            } else if (reply instanceof Reply.Failure<Optional<T>>) {
+                result = reply;
+            } else {
+                return reply;
+            }
+        }
+        return result;
+    }
+
+    private static boolean isDisabled(RawError error) {
+        return error.json().path("disabled.feature").asText().equals("api_keys");
+    }
+
+    /** The reason of a refused search is only that all shards have failed. */
+    private static <T> Reply<T> withCause(Reply<Outcome<T>> reply) {
+        return reply.then(outcome -> switch (outcome) {
+            case Outcome.Accepted<T>(var value) -> Reply.answer(value);
+            case Outcome.Refused<T>(var why) ->
+                Reply.failure(
+                        FailureKind.UNEXPECTED,
+                        why.causes().isEmpty()
+                                ? why.type() + ": " + why.reason()
+                                : why.causes().getLast());
+        });
     }
 
     @Override

@@ -28,8 +28,11 @@ public interface SecurityApi extends AutoCloseable {
     /** Creates an API key with the privileges that its owner has now. Returns it when {@link #keys} lists it. */
     Reply<Outcome<Authentication.ApiKey>> createKey(Authentication.Basic owner, KeyMark mark);
 
-    /** The API keys that are not invalidated, of all users whose names have this prefix. */
-    Reply<Outcome<List<KeyInfo>>> keys(String ownerPrefix);
+    /**
+     * One page of the API keys that are neither invalidated nor expired, by the names of their owners, and then the oldest
+     * first. None if every node has API keys disabled: each other refusal is a failure.
+     */
+    Reply<List<KeyInfo>> keys(KeyQuery query);
 
     Reply<Done> invalidate(List<String> keyIds);
 
@@ -43,6 +46,15 @@ public interface SecurityApi extends AutoCloseable {
      * @param licensed false if it has features that the license does not allow. It then grants nothing
      */
     record Role(String digest, boolean licensed) {}
+
+    /**
+     * Selects API keys.
+     *
+     * @param after the page begins with the first owner whose name is sorted after this one
+     * @param realms those of the owners
+     * @param unwanted keys of these owners that were created at or after this time may be left out
+     */
+    record KeyQuery(String after, Set<String> realms, Map<String, Instant> unwanted, int size) {}
 
     /** The resource and the roles for which a key is created. They are stored in its metadata. */
     record KeyMark(String namespace, String name, String uid, List<String> roles) {}

@@ -14,6 +14,7 @@ import io.javaoperatorsdk.operator.processing.event.source.controller.Controller
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,10 +28,11 @@ public final class FleetMetrics {
 
     private final Supplier<Optional<List<CustomResource<?, ?>>>> resources;
     private final StatisticsCache statistics;
+    private final Supplier<Map<ResourceID, Boolean>> keysOverdue;
 
     /** The metrics of a running operator. */
     public FleetMetrics(Operator operator, ElasticClusterReconciler clusters, InstantSource clock) {
-        this(() -> resources(operator), clusters::statistics, clock, TIMEOUT);
+        this(() -> resources(operator), clusters::statistics, clusters::keysOverdue, clock, TIMEOUT);
     }
 
     /**
@@ -38,13 +40,16 @@ public final class FleetMetrics {
      *
      * @param resources all resources; empty if this process is not the leader
      * @param statistics reads the statistics of an Elasticsearch cluster
+     * @param keysOverdue by cluster, whether API keys that should have ended may still be valid
      * @param timeout how long {@link #write} waits for Elasticsearch
      */
     FleetMetrics(
             Supplier<Optional<List<CustomResource<?, ?>>>> resources,
             Function<ResourceID, Reply<Statistics>> statistics,
+            Supplier<Map<ResourceID, Boolean>> keysOverdue,
             InstantSource clock,
             Duration timeout) {
+        this.keysOverdue = keysOverdue;
         this.resources = resources;
         this.statistics = new StatisticsCache(statistics, clock, timeout);
     }
@@ -64,12 +69,27 @@ public final class FleetMetrics {
         text.metric("shardwright_leader", "gauge", "1 for the operator that reconciles. Others have no metrics here.");
         text.sample("shardwright_leader", 1);
         ResourceMetrics.write(all, text);
+        writeKeys(clusters, text);
         Column.write(
                 ElasticsearchColumns.CLUSTER,
                 numbers.stream().map(Numbers::cluster).toList(),
                 text);
         Column.write(ElasticsearchColumns.NODE, nodes, text);
         text.flush();
+    }
+
+    private void writeKeys(Set<ResourceID> clusters, MetricsText text) {
+        String name = "shardwright_api_keys_overdue";
+        text.metric(name, "gauge", "1 if API keys of ElasticUsers should have ended and may still be valid.");
+        keysOverdue.get().forEach((cluster, overdue) -> {
+            if (clusters.contains(cluster)) {
+                text.sample(
+                        name,
+                        overdue ? 1 : 0,
+                        MetricsText.labels(
+                                "namespace", cluster.getNamespace().orElseThrow(), "cluster", cluster.getName()));
+            }
+        });
     }
 
     /** What the controllers have in their caches. They run only while this process is the leader. */

@@ -50,6 +50,12 @@ class MetricsEndpointTest {
     }
 
     @Test
+    void keysThatHaveNotEndedAreReportedForClustersThatExist() {
+        assertThat(text.lines().filter(line -> line.startsWith("shardwright_api_keys_overdue")))
+                .containsExactly("shardwright_api_keys_overdue{namespace=\"prod\",cluster=\"search\"} 1");
+    }
+
+    @Test
     void invalidStatusDoesNotAffectOtherResources() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_") && line.contains("edited")))
                 .isEmpty();

@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The metrics of an operator with one cluster, as Prometheus receives them. Elasticsearch is a server with fixed answers. */
@@ -119,6 +121,7 @@ final class ServedMetrics implements AutoCloseable {
         endpoint.serve(new FleetMetrics(
                 () -> Optional.of(resources()),
                 id -> connection.statistics(),
+                () -> Map.of(new ResourceID("search", "prod"), true, new ResourceID("deleted", "prod"), true),
                 InstantSource.system(),
                 Duration.ofMinutes(1)));
         Router router = Router.router(vertx);

@@ -1,0 +1,141 @@
+package dev.shardwright.e2e.content;
+
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** ILM runs a policy with the roles of its writer. The stand-in for ILM tries a rollover with them. */
+@EndToEnd
+@Tag("full")
+@DisplayName("ILM policies of a ClusterContent")
+class PoliciesRunTest {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final String POLICY =
+            "lifecyclePolicies: {%s: {phases: {hot: {actions: {rollover: {max_age: 1d}}}}}}\n";
+    private static final String ALIAS = "{\"alias\": \"logs\"}";
+    private static final String PASSWORD = "of-the-deployer";
+
+    private Resources resources;
+    private Cluster cluster;
+    private Elastic elastic;
+
+    static List<Integer> majors() {
+        return AVAILABLE.majors();
+    }
+
+    @ParameterizedTest(name = "version {0}: at once, after an upgrade, for an external user, and after the deletion")
+    @MethodSource("majors")
+    @DisplayName("They run on")
+    void story(int major, TestNamespaces namespaces, Operator operator) {
+        // EXCLUDE
+        ClusterManifest manifest = ClusterManifest.load("single").withVersion(AVAILABLE.major(major));
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("policies-" + major);
+        resources = new Resources(namespace);
+        cluster = namespace.apply(manifest).awaitGreen();
+        elastic = cluster.elastic();
+        Map<String, String> pods = cluster.incarnations();
+        elastic.send("PUT", "/_template/logs", """
+                {"index_patterns": ["logs-*"], "settings": {"number_of_replicas": 0}}""");
+        elastic.send("PUT", "/logs-000001", "{\"aliases\": {\"logs\": {\"is_write_index\": true}}}");
+
+        resources.apply("ClusterContent", "own", "clusterRef: {name: single}\n" + POLICY.formatted("own"));
+        resources.await(ClusterContent.class, "own", "Ready", "True", "Applied", LIMIT);
+        assertRuns("own");
+
+        aPolicyOfAnEarlierReleaseIsSavedOnceMore();
+        anExternalUserNeedsThePrivilege(namespace);
+
+        resources.delete(ClusterContent.class, "own", LIMIT);
+        Elastic asOperator = cluster.elasticAs(
+                UserNames.OPERATOR, namespace.secret(Names.operatorUser(cluster.name()), "password"));
+        Waiting.until("the operator without its role", LIMIT, () -> "", () -> !asOperator
+                .get("/_security/_authenticate")
+                .toString()
+                .contains("shardwright_content"));
+        assertRuns("own");
+        assertThat(cluster.incarnations()).isEqualTo(pods);
+    }
+
+    private void aPolicyOfAnEarlierReleaseIsSavedOnceMore() {
+        JsonNode policy = elastic.get("/_ilm/policy/own").at("/own/policy");
+        policy.withObject("/_meta").retain("shardwright_owner");
+        deployerWith("shardwright_operator").send("PUT", "/_ilm/policy/own", "{\"policy\": " + policy + "}");
+        assertThat(elastic.refusal("POST", "/_test/ilm/own/rollover", ALIAS)).contains("unauthorized");
+
+        Waiting.until("the third version", LIMIT, () -> "" + version("own"), () -> version("own") == 3);
+        assertRuns("own");
+    }
+
+    private void anExternalUserNeedsThePrivilege(TestNamespace namespace) {
+        elastic.send("PUT", "/_security/role/logs", """
+                {"indices": [{"names": ["logs*"], "privileges": ["manage"]}]}""");
+        String url = "https://single-http." + namespace.name() + ".svc:9200";
+        namespace.apply(new SecretBuilder()
+                .withNewMetadata()
+                .withName("deployer")
+                .endMetadata()
+                .withStringData(Map.of(
+                        "username", "deployer",
+                        "password", PASSWORD,
+                        "url", url,
+                        "ca.crt", namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")))
+                .build());
+        resources.apply("ClusterContent", "outside", POLICY.formatted("outside") + """
+                external: {url: "%s", credentialsSecretName: deployer}
+                indexTemplates:
+                  outside: {index_patterns: ["logs-app-*"], template: {settings: {index.lifecycle.name: outside}}}
+                """.formatted(url));
+        assertThat(resources
+                        .await(ClusterContent.class, "outside", "Ready", "False", "PrivilegeMissing", LIMIT)
+                        .getMessage())
+                .contains("manage", "logs-app-*");
+        assertThat(elastic.get("/_ilm/policy").has("outside")).isFalse();
+
+        deployerWith("shardwright_operator", "logs");
+        resources.await(ClusterContent.class, "outside", "Ready", "True", "Applied", LIMIT);
+        assertRuns("outside");
+        resources.delete(ClusterContent.class, "outside", LIMIT);
+        assertThat(version("own")).isEqualTo(3);
+    }
+
+    private Elastic deployerWith(String... roles) {
+        elastic.send(
+                "PUT",
+                "/_security/user/deployer",
+                Serialization.asJson(Map.of("password", PASSWORD, "roles", List.of(roles))));
+        return cluster.elasticAs("deployer", PASSWORD);
+    }
+
+    private int version(String policy) {
+        return elastic.get("/_ilm/policy/" + policy).path(policy).path("version").asInt();
+    }
+
+    private void assertRuns(String policy) {
+        int indices = elastic.get("/_alias/logs").size();
+        elastic.send("POST", "/_test/ilm/" + policy + "/rollover", ALIAS);
+        assertThat(elastic.get("/_alias/logs")).hasSize(indices + 1);
+    }
+}
