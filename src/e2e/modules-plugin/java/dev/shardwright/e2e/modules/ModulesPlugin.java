@@ -16,6 +16,7 @@ import org.elasticsearch.Version;
 import org.elasticsearch.cluster.node.DiscoveryNodeRole;
 import org.elasticsearch.common.settings.Setting;
 import org.elasticsearch.common.settings.Settings;
+import org.elasticsearch.index.IndexModule;
 import org.elasticsearch.index.analysis.TokenFilterFactory;
 import org.elasticsearch.index.analysis.TokenizerFactory;
 import org.elasticsearch.index.mapper.DataStreamTimestampFieldMapper;
@@ -67,6 +68,11 @@ public final class ModulesPlugin extends RoutesPlugin implements SystemIndexPlug
             routes.add(new MapRoute(DataStreams.MODIFY, POST, "/_data_stream/_modify"));
         }
         return routes;
+    }
+
+    @Override
+    public void onIndexModule(IndexModule index) {
+        LaggingNodes.onIndex(index);
     }
 
     @Override
