@@ -13,10 +13,10 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.TestPlugin;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.UserNames;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class PoliciesRunTest {
     @MethodSource("majors")
     @DisplayName("They run on")
     void story(int major, TestNamespaces namespaces, Operator operator) {
-        // EXCLUDE
+        TestPlugin.requireFor("a step of ILM on request");
         ClusterManifest manifest = ClusterManifest.load("single").withVersion(AVAILABLE.major(major));
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("policies-" + major);
@@ -93,16 +93,11 @@ class PoliciesRunTest {
         elastic.send("PUT", "/_security/role/logs", """
                 {"indices": [{"names": ["logs*"], "privileges": ["manage"]}]}""");
         String url = "https://single-http." + namespace.name() + ".svc:9200";
-        namespace.apply(new SecretBuilder()
-                .withNewMetadata()
-                .withName("deployer")
-                .endMetadata()
-                .withStringData(Map.of(
+        namespace.applySecret("deployer", Map.of(
                         "username", "deployer",
                         "password", PASSWORD,
                         "url", url,
-                        "ca.crt", namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")))
-                .build());
+                        "ca.crt", namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")));
         resources.apply("ClusterContent", "outside", POLICY.formatted("outside") + """
                 external: {url: "%s", credentialsSecretName: deployer}
                 indexTemplates:

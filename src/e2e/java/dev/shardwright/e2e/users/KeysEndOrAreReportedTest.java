@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbance;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The API key of a deleted user ends, whatever else the cluster has. If it cannot end, the operator says so. */
 @EndToEnd
 @Tag("full")
+@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @DisplayName("API keys of deleted ElasticUsers")
 class KeysEndOrAreReportedTest {
     private static final Duration SOON = Duration.ofMinutes(5);
