@@ -5,14 +5,12 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,12 +39,10 @@ final class EarlierRestore {
 
     /** The server reports the source of a shard until the shard moves or its node restarts. */
     private static Optional<String> restoredBefore(TargetCluster cluster, RestoreRecord record) {
-        if (record.closing().isEmpty()
-                || !(RestoreProgress.recoveries(cluster, record.closing())
-                        instanceof Outcome.Accepted<List<ShardRecovery>>(var recoveries))) {
+        if (record.closing().isEmpty()) {
             return Optional.empty();
         }
-        return recoveries.stream()
+        return TargetCluster.accepted(RestoreProgress.recoveries(cluster, record.closing())).stream()
                 .filter(shard -> shard.source()
                         .filter(source ->
                                 source.snapshot().equals(record.place().snapshot()))

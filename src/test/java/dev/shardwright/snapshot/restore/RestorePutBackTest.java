@@ -6,14 +6,20 @@ import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRef;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +30,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RestorePutBackTest {
 
     private static RestoreWorld world(long seed, String... more) {
+        return world(new CheckedCluster(), seed, more);
+    }
+
+    private static RestoreWorld world(CheckedCluster cluster, long seed, String... more) {
         RestoreWorld world = new RestoreWorld(
-                new CheckedCluster(),
+                cluster,
                 seed,
                 Stream.concat(Stream.of("conflict: Overwrite"), Stream.of(more)).toArray(String[]::new));
         world.stopAfter(36_000);
@@ -138,6 +148,27 @@ class RestorePutBackTest {
         assertThat(again(world, how)).isEqualTo("False PutBack");
         assertThat(world.cluster.restores).isEqualTo(1);
         assertThat(Conditions.isTrue(world.resource, "Stalled")).isTrue();
+    }
+
+    @Test
+    void clusterWithoutMarksIsNotOverwrittenWhileItRefusesToShowItsRecoveries() {
+        AtomicInteger refusals = new AtomicInteger();
+        CheckedCluster cluster = new CheckedCluster() {
+            @Override
+            public Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> names) {
+                return refusals.getAndDecrement() > 0
+                        ? Reply.answer(new Outcome.Refused<>(
+                                new ErrorResponse(500, "illegal_state_exception", "not now", List.of(), List.of())))
+                        : super.recoveries(names);
+            }
+        };
+        RestoreWorld world = world(cluster, 1);
+        cluster.allowsMarks = false;
+        assertThat(world.restore()).isTrue();
+
+        refusals.set(1);
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False PutBack");
+        assertThat(cluster.restores).isEqualTo(1);
     }
 
     @Test
