@@ -30,11 +30,13 @@ done
 # A tag need not show the version, and a node of the next major version changes its data for good.
 if [ "$state" = present ] && [ -f "$revision"/version ]; then
   wanted=$(cat "$revision"/version)
-  for jar in "$home"/lib/elasticsearch-[0-9]*.jar; do
-    actual=$(basename "$jar" .jar)
-    actual=${actual#elasticsearch-}
+  # The name of the jar saves the start of a JVM. It is not documented, so the program answers if there is no such file.
+  named=$(printf '%s\n' "$home"/lib/elasticsearch-[0-9]*.jar)
+  [ -n "$named" ] || named=$(timeout 120 "$home"/bin/elasticsearch --version 2>/dev/null || true)
+  if [[ $named =~ (/lib/elasticsearch-|Version: )([0-9]+([.][0-9]+)+) ]]; then
+    actual=${BASH_REMATCH[2]}
     [ "${actual%%.*}" -le "${wanted%%.*}" ] || fail "spec.image has Elasticsearch $actual, but spec.version is $wanted. The data is unchanged. Set spec.image back. To upgrade, then change spec.version and spec.image together"
-  done
+  fi
 fi
 
 # Settings in the environment win over elasticsearch.yml. The operator has checked those in the spec; those that the

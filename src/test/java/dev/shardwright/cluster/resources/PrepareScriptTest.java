@@ -109,6 +109,17 @@ class PrepareScriptTest {
     }
 
     @Test
+    void imageWithOtherFileNamesIsAskedForItsVersion() throws Exception {
+        Files.writeString(root.resolve("mnt/shardwright/revision/version"), "9.5.3");
+        Path bin = Files.createDirectories(root.resolve("usr/share/elasticsearch/bin"));
+        Path program = Files.writeString(
+                bin.resolve("elasticsearch"), "#!/bin/sh\necho 'Version: 10.0.1, Build: docker/a/b, JVM: 27.0.1'\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        state("_state/node-0.st");
+        assertThat(runFailing()).startsWith("spec.image has Elasticsearch 10.0.1, but spec.version is 9.5.3");
+    }
+
+    @Test
     void takeoverRefusesAnEmptyVolume() throws Exception {
         environment.put("NEEDS_NODE_STATE", "true");
         assertThat(runFailing()).contains("has no node state");
