@@ -17,6 +17,11 @@ public record ShutdownRecords(Elastic api, String node) {
         api.send(node, "PUT", path(), "{\"type\": \"restart\", \"reason\": \"" + reason + "\"}");
     }
 
+    /** Changes a setting of the cluster that decides the status of records, or whether they can be read. */
+    public void putSetting(String setting, String json) {
+        api.send(node, "PUT", "/_cluster/settings", "{\"persistent\": {\"" + setting + "\": " + json + "}}");
+    }
+
     public void remove() {
         api.send(node, "DELETE", path(), null);
     }
