@@ -20,10 +20,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Asks the clusters of Kibanas in the background, so that no reconcile waits for Elasticsearch. */
 final class ClusterPoll {
@@ -31,6 +34,10 @@ final class ClusterPoll {
     private static final List<String> INDICES = List.of(".kibana*");
 
     private final BackgroundReads<Reply<State>> answers;
+    private final Map<ResourceID, Saved> saved = new ConcurrentHashMap<>();
+
+    /** @param stateVersion that of the cluster state before they were read */
+    private record Saved(String stateVersion, SavedObjects objects) {}
 
     /** @param changed called with each Kibana for which there is another answer */
     ClusterPoll(InstantSource clock, Consumer<ResourceID> changed) {
@@ -81,24 +88,30 @@ final class ClusterPoll {
      * again.
      */
     Optional<Reply<State>> latest(ResourceID kibana, Query query, Duration lasts) {
-        return answers.read(kibana, query, lasts, before -> ask(query, before.flatMap(Reply::asOptional)));
+        return answers.read(kibana, query, lasts, before -> ask(kibana, query, before.flatMap(Reply::asOptional)));
     }
 
     void forget(ResourceID kibana) {
         answers.forget(kibana);
+        saved.remove(kibana);
     }
 
-    private static Reply<State> ask(Query query, Optional<State> before) {
+    private Reply<State> ask(ResourceID kibana, Query query, Optional<State> before) {
         try (HttpElasticsearch cluster = new HttpElasticsearch(query.target())) {
+            Supplier<Optional<SavedObjects>> read = () -> unlessUnchanged(kibana, cluster, query.target());
             return cluster.health()
-                    .then(health -> cluster.versions().then(nodes -> state(query, health, nodes, before)));
+                    .then(health -> cluster.versions().then(nodes -> state(query, health, nodes, before, read)));
         } catch (RuntimeException e) { // for example, ca.crt has no certificate
             return Reply.failure(FailureKind.UNEXPECTED, String.valueOf(e.getMessage()));
         }
     }
 
     private static Reply<State> state(
-            Query query, ClusterHealth health, List<NodeVersion> nodes, Optional<State> before) {
+            Query query,
+            ClusterHealth health,
+            List<NodeVersion> nodes,
+            Optional<State> before,
+            Supplier<Optional<SavedObjects>> read) {
         List<ElasticVersion> versions = nodes.stream()
                 .flatMap(node -> ElasticVersion.parse(node.version()).stream())
                 .toList();
@@ -116,17 +129,32 @@ final class ClusterPoll {
                 Collections.frequency(versions, lowest),
                 health.status() == ClusterHealth.Status.RED,
                 accepted,
-                savedObjects(query, lowest, before)));
+                savedObjects(query, lowest, before, read)));
     }
 
     /** To verify an image, they are read only once: Elasticsearch serializes their mappings for the answer. */
-    private static Optional<SavedObjects> savedObjects(Query query, ElasticVersion lowest, Optional<State> before) {
+    private static Optional<SavedObjects> savedObjects(
+            Query query, ElasticVersion lowest, Optional<State> before, Supplier<Optional<SavedObjects>> read) {
         if (query.needsSavedObjects(lowest)) {
-            return savedObjects(query.target());
+            return read.get();
         }
         return query.unverified().isEmpty()
                 ? Optional.empty()
-                : before.flatMap(State::savedObjects).or(() -> savedObjects(query.target()));
+                : before.flatMap(State::savedObjects).or(read);
+    }
+
+    /** A Kibana can fail for days. Its indices are the same as long as the cluster state is. */
+    private Optional<SavedObjects> unlessUnchanged(ResourceID kibana, HttpElasticsearch cluster, Target target) {
+        Optional<String> version = cluster.stateVersion().asOptional().flatMap(known -> known);
+        Saved last = saved.get(kibana);
+        if (last != null && version.equals(Optional.of(last.stateVersion))) {
+            return Optional.of(last.objects);
+        }
+        Optional<SavedObjects> objects = savedObjects(target);
+        if (version.isPresent() && objects.isPresent()) {
+            saved.put(kibana, new Saved(version.get(), objects.get()));
+        }
+        return objects;
     }
 
     /** Each node loads new users by itself, within about two minutes. */

@@ -61,7 +61,7 @@ record IndexFacts(
     }
 
     /** Reads them. Throws a WaitingException if the cluster does not answer. */
-    static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec) {
+    static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec, RolloverTimes times) {
         IndexList all = cluster.require(api -> api.listIndices());
         List<DataStreamInfo> streams = cluster.ask(api -> api.dataStreams());
         Selection selection = Selection.of(new Expressions(spec.indices()), all, streams, true);
@@ -92,7 +92,8 @@ record IndexFacts(
                 : names(chosen, index -> index.open() && isBlocked(index));
         String field = Optional.ofNullable(spec.age().field()).orElse(USUAL_FIELD);
         List<AliasInfo> aliases = cluster.ask(api -> api.aliases());
-        Map<String, Instant> rollovers = cluster.ask(api -> api.rollovers());
+        Map<String, Instant> rollovers = times.of(
+                cluster, new IndexFacts(chosen, streams, aliases, Map.of(), Map.of(), Map.of(), Map.of(), List.of()));
         List<IndexPolicy> policies = cluster.require(api -> api.policies(names(chosen, index -> true)));
         EachIndex<IndexSegments> segments =
                 EachIndex.ask(optimized, part -> cluster.require(api -> api.segments(part)));

@@ -55,6 +55,8 @@ public final class IndexLifecycleReconciler
     @Override
     public UpdateControl<IndexLifecycle> reconcile(IndexLifecycle resource, Context<IndexLifecycle> context) {
         Map<String, Failure> failures = new ConcurrentHashMap<>();
-        return reconcile(resource, context, false, run -> new LifecycleWorkflow(run, references, clusters, failures));
+        RolloverTimes rollovers = new RolloverTimes();
+        return reconcile(
+                resource, context, false, run -> new LifecycleWorkflow(run, references, clusters, failures, rollovers));
     }
 }

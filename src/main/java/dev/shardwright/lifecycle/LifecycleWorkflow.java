@@ -73,17 +73,20 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private final LifecycleReferences references;
     private final TargetCluster cluster;
     private final Map<String, Failure> failures;
+    private final RolloverTimes rollovers;
 
     /** @param failures the changes that have failed, by {@link Step#key} */
     LifecycleWorkflow(
             WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run,
             LifecycleReferences references,
             TargetClusters clusters,
-            Map<String, Failure> failures) {
+            Map<String, Failure> failures,
+            RolloverTimes rollovers) {
         this.run = run;
         this.references = references;
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
         this.failures = failures;
+        this.rollovers = rollovers;
     }
 
     @Override
@@ -143,7 +146,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         return LifecyclePlan.of(
                 spec,
                 parsed,
-                IndexFacts.read(cluster, spec),
+                IndexFacts.read(cluster, spec, rollovers),
                 () -> references.requiredSnapshot(run.resource()),
                 failures,
                 run.now());
@@ -244,6 +247,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
             return;
         }
+        rollovers.doubt(index.name());
         LifecyclePlan again = plan(parsed);
         boolean isStillDue = again.steps().stream()
                 .anyMatch(other -> other.key().equals(step.key()) && !other.at().isAfter(run.now()));

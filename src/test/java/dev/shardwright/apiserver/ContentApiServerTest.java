@@ -50,7 +50,7 @@ class ContentApiServerTest extends OperatorTest {
         if (path.equals("/")) {
             return "{\"cluster_name\":\"es\",\"cluster_uuid\":\"u\",\"version\":{\"number\":\"8.19.21\"}}";
         }
-        if (path.equals(TEMPLATES)) {
+        if (path.startsWith(TEMPLATES) && exchange.getRequestMethod().equals("GET")) {
             return templates.entrySet().stream()
                     .map(template -> "{\"name\":\"%s\",\"component_template\":%s}"
                             .formatted(template.getKey(), template.getValue()))

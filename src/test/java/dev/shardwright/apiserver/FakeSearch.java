@@ -214,11 +214,11 @@ final class FakeSearch implements AutoCloseable {
                                 Map.of(
                                         "id1",
                                         Map.of("name", "n1", "roles", List.of("data"), "version", version.get()))));
-            case "_component_template" -> path.length == 1 ? templates() : putTemplate(path[1], body);
+            case "_component_template" -> method.equals("GET") ? templates() : putTemplate(path[1], body);
             case "_index_template" -> ok(Map.of("index_templates", List.of()));
             case "_template" -> ok(Map.of());
             case "_tasks" -> ok(Map.of("nodes", Map.of()));
-            case "_plugins", "_opendistro" ->
+            case "_plugins", "_opendistro", "_ilm" ->
                 new Answer(400, Map.of("error", "no handler found for uri [/_plugins] and method [GET]"));
             case "_license" -> ok(Map.of("license", Map.of("type", "basic")));
             case "_snapshot" -> path.length == 2 ? repository(method, path[1], body) : inRepository(method, path, body);
@@ -258,6 +258,9 @@ final class FakeSearch implements AutoCloseable {
         }
         if (path[1].equals("health")) {
             return ok(HEALTH);
+        }
+        if (path[2].contains("blocks")) {
+            return new Answer(403, Map.of()); // so the operator reads the whole metadata
         }
         String names = path[path.length - 1];
         String beginning = names.endsWith("*") ? names.replace("*", "") : "";

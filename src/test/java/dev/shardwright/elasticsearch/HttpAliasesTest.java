@@ -116,7 +116,7 @@ class HttpAliasesTest extends OneDataServerTest {
 
     private String state() {
         return indices.stream()
-                .map(index -> "\"%s\":{\"system\":%s,\"aliases\":[%s]%s}"
+                .map(index -> "\"%s\":{\"state\":\"open\",\"system\":%s,\"aliases\":[%s]%s}"
                         .formatted(
                                 index.name,
                                 index.kind == Kind.SYSTEM,

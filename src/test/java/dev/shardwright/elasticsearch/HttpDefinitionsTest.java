@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.definition.Definition.Kind;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +62,7 @@ class HttpDefinitionsTest extends OneDataServerTest {
         server.answers(200, "{}");
         assertThat(failure(definitions().definitions(Kind.IndexTemplate)).problem())
                 .isEqualTo(FailureKind.MALFORMED);
-        assertThat(failure(definitions().analysisOfIndices()).problem()).isEqualTo(FailureKind.MALFORMED);
+        assertThat(failure(api.analysis(List.of("a"))).problem()).isEqualTo(FailureKind.MALFORMED);
         assertThat(failure(definitions().hasIngestNode()).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 

@@ -51,7 +51,7 @@ class HttpIndicesTest extends OneDataServerTest {
     void noExpressionMeansAllIndices() {
         server.answers(200, SnapshotAnswers.NO_INDICES);
         assertThat(acceptedValue(api.indices(List.of()))).isEmpty();
-        assertThat(server.sent().getFirst()).startsWith("GET /_cluster/state/metadata/_all?");
+        assertThat(server.sent().getLast()).startsWith("GET /_cluster/state/version,metadata?");
     }
 
     /** The word lists of 90 indices were too large to read. */
@@ -59,7 +59,7 @@ class HttpIndicesTest extends OneDataServerTest {
     void wordListsInSettingsAreNotRequested() {
         server.answers(200, SnapshotAnswers.INDICES_8_19);
         assertThat(acceptedValue(api.indices(List.of()))).isNotEmpty();
-        assertThat(server.sent().getFirst())
+        assertThat(server.sent().getLast())
                 .contains(",-metadata.indices.*.settings.index%5C.analysis%5C.*,")
                 .contains(",-metadata.indices.*.settings.index%5C.query%5C.default_field*,");
     }
@@ -147,7 +147,8 @@ class HttpIndicesTest extends OneDataServerTest {
 
     @Test
     void parsesFeatures() {
-        server.answers(200, IndexAnswers.FEATURES);
+        server.answers(exchange -> TestServer.send(
+                exchange, 200, isForPolicies() ? "{\"logs\":{\"version\":1}}" : IndexAnswers.FEATURES));
         ClusterFeatures features = api.features().asOptional().orElseThrow();
         assertThat(features.plugins()).containsExactly("analysis-icu");
         assertThat(features.lifecyclePolicies()).contains(Set.of("logs"));
@@ -159,11 +160,22 @@ class HttpIndicesTest extends OneDataServerTest {
     }
 
     @Test
+    void aUserWhoMayNotReadPoliciesGetsTheirNamesFromTheClusterState() {
+        String refusal = DetailAnswers.error("security_exception", "no permission", 403);
+        server.answers(exchange ->
+                TestServer.send(exchange, isForPolicies() ? 403 : 200, isForPolicies() ? refusal : IndexAnswers.FEATURES));
+        assertThat(api.features().asOptional().orElseThrow().lifecyclePolicies()).contains(Set.of("logs"));
+    }
+
+    private boolean isForPolicies() {
+        return server.sent().getLast().startsWith("GET /_ilm/policy");
+    }
+
+    @Test
     void otherServersHaveNoLicenseAndNoPolicies() {
-        String other = IndexAnswers.FEATURES.replace("index_lifecycle", "other");
         server.answers(exchange -> {
-            boolean license = server.sent().getLast().startsWith("GET /_license");
-            TestServer.send(exchange, license ? 400 : 200, license ? DetailAnswers.NO_HANDLER : other);
+            boolean unknown = isForPolicies() || server.sent().getLast().startsWith("GET /_license");
+            TestServer.send(exchange, unknown ? 400 : 200, unknown ? DetailAnswers.NO_HANDLER : IndexAnswers.FEATURES);
         });
         ClusterFeatures features = api.features().asOptional().orElseThrow();
         assertThat(features.license()).isEmpty();

@@ -40,10 +40,11 @@ class HttpLifecycleTest extends OneDataServerTest {
     @Test
     void theLatestRolloverCounts() {
         server.answers(200, LifecycleCalls.ROLLOVERS);
-        assertThat(api.rollovers().asOptional()).contains(Map.of("a", Instant.ofEpochMilli(1795326401588L)));
+        assertThat(acceptedValue(api.rollovers(List.of("a"))))
+                .isEqualTo(Map.of("a", Instant.ofEpochMilli(1795326401588L)));
 
         server.answers(200, SnapshotAnswers.NO_INDICES);
-        assertThat(api.rollovers().asOptional()).contains(Map.of());
+        assertThat(acceptedValue(api.rollovers(List.of("a")))).isEmpty();
     }
 
     @Test

@@ -29,12 +29,12 @@ class HttpMarksTest extends OneDataServerTest {
 
     @Test
     void onlyAnEmptyListMeansThatThereAreNone() {
-        server.answers(exchange -> TestServer.send(
-                exchange,
-                200,
-                server.sent().getLast().contains("filter_path") ? "{}" : "{\"component_templates\":[]}"));
+        server.answers(404, "{\"component_templates\":[]}");
         assertThat(acceptedValue(api.marks())).isEmpty();
 
+        assertThat(server.sent()).containsExactly("GET /_component_template/shardwright-*?master_timeout=3s ");
+        server.answers(404, "{}");
+        assertThat(failure(api.marks()).problem()).isEqualTo(FailureKind.UNEXPECTED);
         server.answers(200, "{}");
         assertThat(failure(api.marks()).problem()).isEqualTo(FailureKind.MALFORMED);
     }

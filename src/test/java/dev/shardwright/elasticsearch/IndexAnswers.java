@@ -10,7 +10,7 @@ final class IndexAnswers {
     static final String ALIASES = """
             {"a":{"aliases":{"x":{"is_write_index":true},"y":{"filter":{"match_all":{}}}}},
             "b":{"aliases":{"x":{"is_write_index":false}}},"c":{"aliases":{}},
-            "metadata":{"cluster_uuid":"k3ozFkIASrq","aliases":{},"indices":{"a":{"aliases":["x","y"]}}}}""";
+            "metadata":{"cluster_uuid":"k3ozFkIASrq","aliases":{},"indices":{"a":{"state":"open","aliases":["x","y"]}}}}""";
 
     static final String RECOVERIES_8_19 = """
             {"a":{"shards":[{"id":1,"type":"SNAPSHOT","stage":"INDEX","primary":true,

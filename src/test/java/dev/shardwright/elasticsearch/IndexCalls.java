@@ -15,6 +15,25 @@ final class IndexCalls {
     private static final String METADATA = "/_cluster/state/metadata";
     private static final String ONE = "?expand_wildcards=none&master_timeout=20s&timeout=20s";
 
+    private static final String FIELDS = "metadata.indices.*.state,"
+            + "metadata.indices.*.system,metadata.indices.*.aliases,metadata.indices.*.settings"
+            + ",-metadata.indices.*.settings.index%5C.analysis%5C.*"
+            + ",-metadata.indices.*.settings.index%5C.similarity%5C.*"
+            + ",-metadata.indices.*.settings.index%5C.query%5C.default_field*"
+            + ",-metadata.indices.*.settings.index%5C.routing_path*"
+            + ",-metadata.indices.*.settings.index%5C.dimensions*"
+            + ",metadata.data_stream.data_stream.*.indices,metadata.data_stream.data_stream.*.failure_indices"
+            + ",metadata.data_stream.data_stream.*.hidden,metadata.data_stream.data_stream.*.system"
+            + ",metadata.data_stream.data_stream.*.lifecycle,metadata.data_stream.data_stream_aliases.*.data_streams"
+            + ",metadata.data_stream.data_stream_aliases.*.write_data_stream ";
+
+    /** The answers here have no routing table, so the whole metadata follows. {@link CatalogTest} has the usual way. */
+    private static final String NAMES = "GET /_cluster/state/version,blocks,routing_table?master_timeout=3s&filter_path="
+            + "state_uuid,blocks.indices.*.*.retryable,blocks.indices.*.*.uuid,routing_table.indices.*.shards.0.primary ";
+
+    private static final String WHOLE = "GET /_cluster/state/version,metadata?master_timeout=3s&flat_settings=true"
+            + "&filter_path=state_uuid,metadata.cluster_uuid," + FIELDS;
+
     private IndexCalls() {}
 
     static Stream<DataCall> all() {
@@ -28,35 +47,14 @@ final class IndexCalls {
                         api -> api.indices(List.of("logs-*", "-logs-ä", "x/y")),
                         "GET " + METADATA + "/logs-*,-logs-%C3%A4,x%2Fy?master_timeout=3s&flat_settings=true"
                                 + "&expand_wildcards=all&ignore_unavailable=false&allow_no_indices=true"
-                                + "&filter_path=metadata.cluster_uuid,metadata.indices.*.state,"
-                                + "metadata.indices.*.system,metadata.indices.*.aliases,metadata.indices.*.settings"
-                                + ",-metadata.indices.*.settings.index%5C.analysis%5C.*"
-                                + ",-metadata.indices.*.settings.index%5C.similarity%5C.*"
-                                + ",-metadata.indices.*.settings.index%5C.query%5C.default_field*"
-                                + ",-metadata.indices.*.settings.index%5C.routing_path*"
-                                + ",-metadata.indices.*.settings.index%5C.dimensions* ",
+                                + "&filter_path=metadata.cluster_uuid," + FIELDS,
                         SnapshotAnswers.INDICES_8_19),
-                slow(
-                        "data streams",
-                        DataApi::dataStreams,
-                        "GET " + METADATA + "?master_timeout=3s&filter_path=metadata.cluster_uuid,"
-                                + "metadata.data_stream.data_stream.*.indices,"
-                                + "metadata.data_stream.data_stream.*.failure_indices,"
-                                + "metadata.data_stream.data_stream.*.hidden,"
-                                + "metadata.data_stream.data_stream.*.system,"
-                                + "metadata.data_stream.data_stream.*.lifecycle ",
-                        SnapshotAnswers.DATA_STREAMS),
+                new DataCall(
+                        "data streams", DataApi::dataStreams, List.of(NAMES, WHOLE), SnapshotAnswers.DATA_STREAMS, true),
                 new DataCall(
                         "aliases",
                         DataApi::aliases,
-                        List.of(
-                                "GET " + METADATA + "?master_timeout=3s&filter_path=metadata.cluster_uuid,"
-                                        + "metadata.indices.*.system,metadata.indices.*.aliases,"
-                                        + "metadata.indices.*.settings.index%5C.blocks%5C.metadata,"
-                                        + "metadata.data_stream.data_stream_aliases.*.data_streams,"
-                                        + "metadata.data_stream.data_stream_aliases.*.write_data_stream"
-                                        + "&flat_settings=true ",
-                                "GET /*,-.*/_alias?expand_wildcards=all "),
+                        List.of(NAMES, WHOLE, "GET /*,-.*/_alias?expand_wildcards=all "),
                         IndexAnswers.ALIASES,
                         true),
                 slow(
@@ -95,8 +93,7 @@ final class IndexCalls {
                         List.of(
                                 "GET /_nodes/plugins?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.host,nodes.*.ip,"
                                         + "nodes.*.roles,nodes.*.attributes,nodes.*.plugins.name ",
-                                "GET " + METADATA + "?master_timeout=3s&filter_path=metadata.cluster_uuid,"
-                                        + "metadata.index_lifecycle.policies.*.version ",
+                                "GET /_ilm/policy?filter_path=*.version ",
                                 "GET /_license?filter_path=license.type "),
                         IndexAnswers.FEATURES,
                         true),

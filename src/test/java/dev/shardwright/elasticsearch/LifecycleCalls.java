@@ -64,8 +64,9 @@ final class LifecycleCalls {
                         SEGMENTS),
                 slow(
                         "rollovers",
-                        DataApi::rollovers,
-                        "GET /_cluster/state/metadata?master_timeout=3s&filter_path=metadata.cluster_uuid,"
+                        api -> api.rollovers(List.of("a")),
+                        "GET /_cluster/state/version,metadata/a?ignore_unavailable=true&expand_wildcards=all"
+                                + "&master_timeout=3s&flat_settings=true&filter_path=state_uuid,metadata.cluster_uuid,"
                                 + "metadata.indices.*.rollover_info.*.time ",
                         ROLLOVERS),
                 slow("policies", api -> api.policies(List.of("a", "b")), "GET /_plugins/_ism/explain/a,b ", POLICIES),

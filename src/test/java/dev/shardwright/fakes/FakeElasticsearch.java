@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,12 @@ import java.util.stream.Stream;
  * document.
  */
 public class FakeElasticsearch implements DataApi {
+    /** The parts of mappings and settings that name synonym sets and inference endpoints, by index. */
+    public final Map<String, JsonNode> analysis = new HashMap<>();
+
+    /** The indices whose times of rollovers were read, once for each request. */
+    public final List<String> askedForRollovers = new ArrayList<>();
+
     public static final String UUID = "cluster-uuid";
 
     public final VirtualClock clock;
@@ -159,6 +167,18 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<ClusterFeatures> features() {
         return Reply.answer(features);
+    }
+
+    @Override
+    public Reply<ClusterFeatures> featuresOfNodes() {
+        return Reply.answer(
+                new ClusterFeatures(features.dataNodes(), features.plugins(), Optional.empty(), Optional.empty()));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, JsonNode>>> analysis(List<String> names) {
+        return Reply.answer(new Outcome.Accepted<>(
+                names.stream().filter(analysis::containsKey).collect(Collectors.toMap(name -> name, analysis::get))));
     }
 
     @Override
@@ -743,10 +763,11 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Map<String, Instant>> rollovers() {
-        return Reply.answer(indices.values().stream()
-                .filter(index -> index.rollover.isPresent())
-                .collect(Collectors.toMap(index -> index.name, index -> index.rollover.orElseThrow())));
+    public Reply<Outcome<Map<String, Instant>>> rollovers(List<String> names) {
+        askedForRollovers.addAll(names);
+        return Reply.answer(new Outcome.Accepted<>(indices.values().stream()
+                .filter(index -> names.contains(index.name) && index.rollover.isPresent())
+                .collect(Collectors.toMap(index -> index.name, index -> index.rollover.orElseThrow()))));
     }
 
     @Override

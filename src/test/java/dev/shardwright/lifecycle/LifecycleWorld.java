@@ -57,6 +57,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     Optional<String> changing = Optional.empty();
     SnapshotLookup requiredSnapshot = new SnapshotLookup.Missing("SnapshotSchedule nightly has no successful snapshot");
     private Map<String, LifecyclePlan.Failure> failures = new HashMap<>();
+    private RolloverTimes rollovers = new RolloverTimes();
     private int snapshots;
 
     LifecycleWorld(FakeElasticsearch cluster, long seed, String spec) {
@@ -68,7 +69,10 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
         this.cluster = cluster;
         resource.setSpec(spec(spec));
         cluster.repositories.put("backups", new RepositoryInfo("fs", Optional.empty(), Map.of()));
-        operator.whenStarted = () -> failures = new HashMap<>();
+        operator.whenStarted = () -> {
+            failures = new HashMap<>();
+            rollovers = new RolloverTimes();
+        };
     }
 
     LifecycleWorld(String spec) {
@@ -138,7 +142,7 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
         end = instant().plus(time);
         while (instant().isBefore(end)) {
             if (operator.isAlive()) {
-                run(run -> new LifecycleWorkflow(run, this, clusters(), failures));
+                run(run -> new LifecycleWorkflow(run, this, clusters(), failures, rollovers));
             } else {
                 clock.next(clock.now() + Duration.between(instant(), end).toMillis());
             }

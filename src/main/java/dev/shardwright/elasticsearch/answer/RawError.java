@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
  * @param status HTTP status
  * @param type   the type of error in Elasticsearch; empty if there is none, or if it is not one of Elasticsearch
  * @param reason the message. It can contain anything, so it is compared but never shown unchanged; can be empty
- * @param json   the complete error, for {@link ErrorResponse}
+ * @param body   the complete answer; a missing node if it is not JSON
  * @param access why it does not allow the request; empty if that is not known
  */
 public record RawError(
-        int status, Optional<String> type, String reason, JsonNode json, Optional<AccessRefusal> access) {
+        int status, Optional<String> type, String reason, JsonNode body, Optional<AccessRefusal> access) {
     private static final JsonMapper JSON = new JsonMapper();
     /**
      * Elasticsearch names errors after the classes of its exceptions. A text of any other server is never shown: users
@@ -26,22 +26,27 @@ public record RawError(
     private static final Pattern TYPE = Pattern.compile("[a-z_]{1,64}_(exception|error)");
 
     public static RawError of(int status, String body) {
-        JsonNode all = json(body);
+        JsonNode all = parsed(body);
         JsonNode error = all.path("error");
         Optional<AccessRefusal> access = AccessRefusal.of(all);
         return error.isTextual() // from the router, which has no types
-                ? new RawError(status, Optional.empty(), error.textValue(), error, access)
+                ? new RawError(status, Optional.empty(), error.textValue(), all, access)
                 : new RawError(
                         status,
                         Optional.ofNullable(error.path("type").textValue())
                                 .filter(text -> TYPE.matcher(text).matches()),
                         error.path("reason")
                                 .asText(access.map(AccessRefusal::message).orElse("")),
-                        error,
+                        all,
                         access);
     }
 
-    private static JsonNode json(String body) {
+    /** The complete error, for {@link ErrorResponse}. */
+    public JsonNode json() {
+        return body.path("error");
+    }
+
+    private static JsonNode parsed(String body) {
         try {
             return JSON.readTree(body);
         } catch (IOException e) {

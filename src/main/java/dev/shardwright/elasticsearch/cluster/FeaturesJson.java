@@ -42,7 +42,11 @@ public final class FeaturesJson {
 
         record Plugin(String name) {}
 
-        public List<DataNode> dataNodes() {
+        public ClusterFeatures features() {
+            return new ClusterFeatures(dataNodes(), commonPlugins(), Optional.empty(), Optional.empty());
+        }
+
+        private List<DataNode> dataNodes() {
             require(asked.isComplete(), "a node did not report its attributes");
             return nodes.entrySet().stream()
                     .filter(node -> Roles.holdShards(node.getValue().roles))
@@ -50,7 +54,7 @@ public final class FeaturesJson {
                     .toList();
         }
 
-        public Set<String> commonPlugins() {
+        private Set<String> commonPlugins() {
             return nodes.values().stream()
                     .map(node -> node.plugins.orElse(List.of()).stream()
                             .map(Plugin::name)
@@ -62,6 +66,11 @@ public final class FeaturesJson {
                     })
                     .orElse(Set.of());
         }
+    }
+
+    /** A server with lifecycle policies always has some of its own. */
+    public static Optional<Set<String>> policies(Map<String, JsonNode> byName) {
+        return byName.isEmpty() ? Optional.empty() : Optional.of(Set.copyOf(byName.keySet()));
     }
 
     public record Policies(PolicyMetadata metadata) {

@@ -3,7 +3,6 @@ package dev.shardwright.elasticsearch.cluster;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.shardwright.elasticsearch.answer.Fallible;
 import dev.shardwright.elasticsearch.answer.FlatSettings;
-import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -11,18 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The requests for the settings of indices, and the meaning of their answers. The settings API writes no mappings, but it
- * leaves out some system indices and logs a deprecation warning for the others. So it gets only <em>ordinary</em> indices:
- * those whose own name, or the name of whose data stream, does not begin with a dot.
- */
+/** The requests of a poll for the settings of indices, and the meaning of their answers. */
 final class IndexSettingsRequests {
-    private static final String ORDINARY_PATTERNS = "*,-.*,.ds-*,-.ds-.*,.fs-*,-.fs-.*";
-    private static final Pattern ORDINARY = Pattern.compile("(\\.[df]s-)?[^.].*");
-
     private static final List<String> KEYS = List.of(
             "index.number_of_replicas",
             "index.auto_expand_replicas",
@@ -30,33 +21,30 @@ final class IndexSettingsRequests {
             "index.routing.allocation.*",
             "index.store.type");
 
-    /** The number of {@code index.blocks.metadata}. */
-    private static final String METADATA_BLOCK = "9";
-
     private IndexSettingsRequests() {}
 
     /** The answer is empty if Elasticsearch refuses the request because an index has a metadata block. */
     static Request<Optional<List<IndexInfo>>> ofOrdinary() {
-        return Request.get(settingsOf(ORDINARY_PATTERNS), ByIndex.class, answer -> Optional.of(answer.readable()))
+        return Request.get(settingsOf(OrdinaryIndices.PATTERNS), ByIndex.class, answer -> Optional.of(answer.readable()))
                 .as(Kind.TABLE)
-                .accepting(error -> isBlock(error) ? Optional.of(Optional.empty()) : Optional.empty());
+                .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(Optional.empty()) : Optional.empty());
     }
 
     /** If another index has got a block meanwhile, the settings of its group are not known from this request. */
     static List<Request<List<IndexInfo>>> ofOrdinary(List<String> all, Set<String> blocked) {
         List<String> names = all.stream()
-                .filter(name -> ORDINARY.matcher(name).matches() && !blocked.contains(name))
+                .filter(name -> OrdinaryIndices.includes(name) && !blocked.contains(name))
                 .toList();
         return ExactNameClient.parts(names).stream()
                 .map(part -> Request.get(settingsOf(ExactNameClient.encoded(part)), ByIndex.class, ByIndex::readable)
-                        .accepting(error -> isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
+                        .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
                 .toList();
     }
 
     /** The names of the indices with a metadata block. */
     static Request<Set<String>> blocked() {
         return Request.get(
-                "/_cluster/state/blocks?master_timeout=3s&filter_path=cluster_name,blocks.indices.*." + METADATA_BLOCK
+                "/_cluster/state/blocks?master_timeout=3s&filter_path=cluster_name,blocks.indices.*." + OrdinaryIndices.METADATA_BLOCK
                         + ".retryable",
                 Blocked.class,
                 Blocked::names);
@@ -78,12 +66,7 @@ final class IndexSettingsRequests {
     }
 
     private static String settingsOf(String indices) {
-        return "/" + indices + "/_settings/" + String.join(",", KEYS)
-                + "?master_timeout=3s&flat_settings=true&expand_wildcards=all&ignore_unavailable=true";
-    }
-
-    private static boolean isBlock(RawError error) {
-        return error.isOf("cluster_block_exception") && error.status() == 403;
+        return OrdinaryIndices.settingsOf(indices, KEYS);
     }
 
     record ByIndex(Map<String, Fallible<OfIndex>> indices) {

@@ -9,12 +9,14 @@ import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.index.HttpIndices;
 import dev.shardwright.elasticsearch.index.HttpLifecycle;
+import dev.shardwright.elasticsearch.index.MetadataReads;
 import dev.shardwright.elasticsearch.snapshot.HttpSnapshots;
 import dev.shardwright.elasticsearch.target.Target;
 
 /** Requests about the data of any cluster: Elasticsearch since 7.10, Amazon's services, or OpenSearch. */
 public final class HttpData implements DataApi.Connection, HttpIndices, HttpLifecycle, HttpSnapshots {
     private final ExactNameClient client;
+    private final MetadataReads metadata;
 
     /** Sends nothing yet. */
     public HttpData(Target target) {
@@ -23,6 +25,12 @@ public final class HttpData implements DataApi.Connection, HttpIndices, HttpLife
 
     public HttpData(Target target, Limits limits) {
         this.client = new ExactNameClient(new ClusterClient(target, limits));
+        this.metadata = new MetadataReads(client);
+    }
+
+    @Override
+    public MetadataReads metadata() {
+        return metadata;
     }
 
     @Override

@@ -24,9 +24,6 @@ public interface DefinitionApi {
     /** Creates a definition of a kind that is copied. Refused if it exists. */
     Reply<Outcome<Done>> createDefinition(Definition definition, JsonNode content);
 
-    /** The parts of the metadata of indices that name synonym sets and inference endpoints, by index. */
-    Reply<Map<String, JsonNode>> analysisOfIndices();
-
     /** Whether a node can run pipelines. */
     Reply<Boolean> hasIngestNode();
 }

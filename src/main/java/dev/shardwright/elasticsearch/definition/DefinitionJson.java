@@ -19,15 +19,6 @@ final class DefinitionJson {
 
     private DefinitionJson() {}
 
-    /** The metadata of a cluster. The filter of the request leaves out the indices that name nothing. */
-    record Analysis(Metadata metadata) {
-        record Metadata(String clusterUuid, Optional<Map<String, JsonNode>> indices) {}
-
-        Map<String, JsonNode> byIndex() {
-            return metadata.indices.orElse(Map.of());
-        }
-    }
-
     static boolean hasNodes(ObjectNode answer) {
         JsonNode total = answer.at("/_nodes/total");
         require(total.isInt(), "_nodes.total is missing");

@@ -11,7 +11,6 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
-import dev.shardwright.elasticsearch.index.HttpIndices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,15 +119,6 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
                 client.ask(request.accepting(error -> error.isNoSuchRequest()
                         ? Optional.of(new Outcome.Refused<>(ErrorResponse.ofUnknown(error)))
                         : request.errors().read(error))));
-    }
-
-    /** The cluster state also has the indices whose metadata is blocked. */
-    @Override
-    public Reply<Map<String, JsonNode>> analysisOfIndices() {
-        String path = HttpIndices.METADATA + HttpIndices.IDENTITY + "metadata.indices.**.synonyms_set,"
-                + "metadata.indices.**.inference_id,metadata.indices.**.search_inference_id";
-        return client.ask(Request.get(path, DefinitionJson.Analysis.class, DefinitionJson.Analysis::byIndex)
-                .as(Kind.TABLE));
     }
 
     @Override

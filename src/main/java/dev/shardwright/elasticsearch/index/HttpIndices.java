@@ -8,8 +8,10 @@ import co.elastic.clients.elasticsearch.indices.IndicesBlockOptions;
 import co.elastic.clients.elasticsearch.indices.RefreshRequest;
 import co.elastic.clients.elasticsearch.indices.update_aliases.Action;
 import co.elastic.clients.json.JsonData;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Outcome.Refused;
@@ -45,8 +47,6 @@ public interface HttpIndices extends IndexApi {
     /** The same for one index, whose name is never a pattern. */
     Map<String, String> ONE = Map.of("master_timeout", "20s", "timeout", "20s", "expand_wildcards", "none");
 
-    String METADATA = "/_cluster/state/metadata";
-    String IDENTITY = "?master_timeout=3s&filter_path=metadata.cluster_uuid,";
     String NO_INDEX = "index_not_found_exception";
 
     /** How many documents are read with one request. */
@@ -55,75 +55,53 @@ public interface HttpIndices extends IndexApi {
     /** The connection to the cluster. */
     ExactNameClient client();
 
+    /** Reads the metadata of this cluster. */
+    MetadataReads metadata();
+
     @Override
     default Reply<Outcome<List<IndexDetails>>> indices(List<String> expressions) {
-        return Outcome.then(list(expressions), list -> list.requiring(index -> true));
+        return Outcome.then(
+                expressions.isEmpty() ? listIndices() : catalogReader().matching(expressions),
+                list -> list.requiring(index -> true));
     }
 
     @Override
     default Reply<Outcome<IndexList>> listIndices() {
-        return list(List.of());
+        return catalogReader().indices();
     }
 
-    /** Amazon's domains leave the settings of indices out of the cluster state. They answer them by another request. */
-    private Reply<Outcome<IndexList>> list(List<String> expressions) {
-        String names = expressions.isEmpty() ? "_all" : ExactNameClient.encoded(expressions);
-        String settings = "/" + names + "/_settings?master_timeout=3s&flat_settings=true&expand_wildcards=all"
-                + "&ignore_unavailable=false&allow_no_indices=true&filter_path=*.settings"
-                + withoutLargeSettings("*.settings.");
-        String path = METADATA + "/" + names
-                + "?master_timeout=3s&flat_settings=true&expand_wildcards=all&ignore_unavailable=false"
-                + "&allow_no_indices=true&filter_path=metadata.cluster_uuid,metadata.indices.*.state,"
-                + "metadata.indices.*.system,metadata.indices.*.aliases,metadata.indices.*.settings"
-                + withoutLargeSettings("metadata.indices.*.settings.");
-        return Outcome.then(
-                client().ask(Request.get(path, IndexJson.Indices.class, IndexJson.Indices::listed)
-                        .as(Kind.TABLE)
-                        .refusable()),
-                listed -> listed.indices()
-                        .<Reply<Outcome<IndexList>>>map(all -> Reply.answer(new Accepted<>(all)))
-                        .orElseGet(() -> client().ask(Request.getMap(
-                                        settings, IndexJson.Indices.OnlySettings.class, listed.state()::with)
-                                .as(Kind.TABLE)
-                                .refusable())));
-    }
-
-    /** Continues a filter_path. Exclusions are applied before the fields that are wanted. */
-    private static String withoutLargeSettings(String path) {
-        return IndexDetails.LARGE_SETTINGS.stream()
-                .map(beginning -> ",-" + path + beginning.replace(".", "%5C.") + "*")
-                .collect(Collectors.joining());
+    default CatalogReader catalogReader() {
+        return new CatalogReader(client(), metadata());
     }
 
     @Override
     default Reply<List<DataStreamInfo>> dataStreams() {
-        String path = METADATA
-                + IDENTITY
-                + Stream.of("indices", "failure_indices", "hidden", "system", "lifecycle")
-                        .map("metadata.data_stream.data_stream.*."::concat)
-                        .collect(Collectors.joining(","));
-        return client().ask(Request.get(path, IndexJson.DataStreams.class, IndexJson.DataStreams::list)
-                .as(Kind.TABLE));
+        return catalogReader().catalog().then(catalog -> Reply.answer(catalog.streams()));
+    }
+
+    @Override
+    default Reply<Outcome<Map<String, JsonNode>>> analysis(List<String> indices) {
+        String fields = "metadata.indices.**.synonyms_set,metadata.indices.**.inference_id,"
+                + "metadata.indices.**.search_inference_id";
+        return Outcome.map(metadata().of(indices, fields, CatalogJson.Analysis.class), parts -> {
+            Map<String, JsonNode> all = new HashMap<>();
+            parts.forEach(part -> all.putAll(part.byIndex()));
+            return all;
+        });
     }
 
     /** The request replaces the whole lifecycle, so it repeats the other fields. */
     @Override
     default Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled) {
-        String lifecycles = METADATA + IDENTITY
-                + "metadata.data_stream.data_stream.*.indices,metadata.data_stream.data_stream.*.lifecycle";
         String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
-        return client().ask(
-                        Request.get(lifecycles, IndexJson.DataStreams.class, all -> all.lifecycle(stream))
-                                .as(Kind.TABLE),
-                        stream)
-                .then(lifecycle -> lifecycle
-                        .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
+        return Outcome.then(catalogReader().lifecycle(stream), lifecycle -> lifecycle
+                .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
                         .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
     }
 
     @Override
     default Reply<List<AliasInfo>> aliases() {
-        return new AliasReader(client()).read();
+        return catalogReader().catalog().then(new AliasReader(client())::read);
     }
 
     @Override
@@ -343,23 +321,40 @@ public interface HttpIndices extends IndexApi {
                                 open, ClusterHealth.class, health -> rules.capacity(capacity, openShards(health))))));
     }
 
-    /** Other distributions have no lifecycle policies and no license. */
+    @Override
+    default Reply<ClusterFeatures> featuresOfNodes() {
+        String path = "/_nodes/plugins?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.host,nodes.*.ip,"
+                + "nodes.*.roles,nodes.*.attributes,nodes.*.plugins.name";
+        return client().ask(Request.get(path, FeaturesJson.Nodes.class, FeaturesJson.Nodes::features)
+                .as(Kind.SLOW));
+    }
+
+    /** Other distributions have no license. */
     @Override
     default Reply<ClusterFeatures> features() {
-        String nodes = "/_nodes/plugins?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.host,nodes.*.ip,"
-                + "nodes.*.roles,nodes.*.attributes,nodes.*.plugins.name";
-        String policies = METADATA + IDENTITY + "metadata.index_lifecycle.policies.*.version";
         Request<Optional<String>> license = Request.get(
                         "/_license?filter_path=license.type", FeaturesJson.License.class, FeaturesJson.License::type)
                 .accepting(error -> Optional.of(Optional.empty()));
-        return client().ask(Request.get(nodes, FeaturesJson.Nodes.class, answer -> answer)
-                        .as(Kind.SLOW))
-                .then(installed -> client().ask(
-                                Request.get(policies, FeaturesJson.Policies.class, FeaturesJson.Policies::names)
-                                        .as(Kind.SLOW))
-                        .then(names -> client().ask(license)
-                                .then(type -> Reply.answer(new ClusterFeatures(
-                                        installed.dataNodes(), installed.commonPlugins(), names, type)))));
+        return featuresOfNodes().then(nodes -> lifecyclePolicies().then(names -> client().ask(license)
+                .then(type -> Reply.answer(new ClusterFeatures(nodes.dataNodes(), nodes.plugins(), names, type)))));
+    }
+
+    /** Other distributions have none. A user without the privilege read_ilm can still see them in the cluster state. */
+    private Reply<Optional<Set<String>>> lifecyclePolicies() {
+        Reply<Optional<Set<String>>> listed = client().ask(
+                        Request.getMap("/_ilm/policy?filter_path=*.version", JsonNode.class, FeaturesJson::policies)
+                                .accepting(error ->
+                                        error.isNoSuchRequest() || error.is(400, "invalid_index_name_exception")
+                                                ? Optional.of(Optional.empty())
+                                                : Optional.empty())
+                                .as(Kind.SLOW));
+        if (!(listed instanceof Reply.Failure<?> failure) || failure.problem() != FailureKind.FORBIDDEN) {
+            return listed;
+        }
+        String stored = "/_cluster/state/metadata?master_timeout=3s&filter_path=metadata.cluster_uuid,"
+                + "metadata.index_lifecycle.policies.*.version";
+        return client().ask(Request.get(stored, FeaturesJson.Policies.class, FeaturesJson.Policies::names)
+                .as(Kind.SLOW));
     }
 
     private static long openShards(ClusterHealth health) {

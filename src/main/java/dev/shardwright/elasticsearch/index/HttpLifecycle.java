@@ -15,6 +15,7 @@ import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.Optional;
 public interface HttpLifecycle extends LifecycleApi {
     /** The connection to the cluster. */
     ExactNameClient client();
+
+    /** Reads the metadata of this cluster. */
+    MetadataReads metadata();
 
     @Override
     default Reply<ClusterHealth> health() {
@@ -60,12 +64,14 @@ public interface HttpLifecycle extends LifecycleApi {
     }
 
     @Override
-    default Reply<Map<String, Instant>> rollovers() {
-        return client().ask(Request.get(
-                        HttpIndices.METADATA + HttpIndices.IDENTITY + "metadata.indices.*.rollover_info.*.time",
-                        LifecycleJson.Rollovers.class,
-                        LifecycleJson.Rollovers::latest)
-                .as(Kind.TABLE));
+    default Reply<Outcome<Map<String, Instant>>> rollovers(List<String> indices) {
+        return Outcome.map(
+                metadata().of(indices, "metadata.indices.*.rollover_info.*.time", LifecycleJson.Rollovers.class),
+                parts -> {
+                    Map<String, Instant> all = new HashMap<>();
+                    parts.forEach(part -> all.putAll(part.latest()));
+                    return all;
+                });
     }
 
     /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.index;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -26,7 +27,7 @@ public interface IndexApi {
      * Indices, also hidden and closed ones. Fails if the settings of one of them cannot be read: use {@link #listIndices}
      * for a decision that does not need all of them.
      *
-     * @param expressions names, patterns with {@code *}, and exclusions with a leading {@code -}. Names of data streams
+     * @param expressions the server writes the mappings of the indices that match. Names, patterns with {@code *}, and exclusions with a leading {@code -}. Names of data streams
      *     and aliases mean their indices. An empty list means all. The server refuses more than some 3,000 characters.
      *     For one backing index of a data stream, the answer may contain all of them.
      */
@@ -100,6 +101,15 @@ public interface IndexApi {
 
     /** What restored indices may need in the cluster. */
     Reply<ClusterFeatures> features();
+
+    /** The same without the lifecycle policies and the license. */
+    Reply<ClusterFeatures> featuresOfNodes();
+
+    /**
+     * The parts of the mappings and settings of these indices that name synonym sets and inference endpoints, by index. Also
+     * for indices whose metadata is blocked.
+     */
+    Reply<Outcome<Map<String, JsonNode>>> analysis(List<String> indices);
 
     /**
      * A random sample of the documents of an index; the same sample again while nothing is written, if the index has

@@ -29,8 +29,11 @@ public interface LifecycleApi {
     /** The segments of open indices. Indices whose shards did not answer are missing. */
     Reply<Outcome<List<IndexSegments>>> segments(List<String> indices);
 
-    /** When each index was rolled over, so that an alias or a data stream has another write index since then. */
-    Reply<Map<String, Instant>> rollovers();
+    /**
+     * When each of these indices was rolled over, so that an alias or a data stream has another write index since then. The
+     * server writes their mappings to answer this.
+     */
+    Reply<Outcome<Map<String, Instant>>> rollovers(List<String> indices);
 
     /** The policies of OpenSearch's Index State Management. Indices that the server does not list are missing. */
     Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices);

@@ -67,7 +67,7 @@ final class LifecycleJson {
         }
     }
 
-    record Rollovers(Metadata metadata) {
+    record Rollovers(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
         record Metadata(String clusterUuid, Optional<Map<String, RolledIndex>> indices) {}
 
         /** By alias or data stream. */

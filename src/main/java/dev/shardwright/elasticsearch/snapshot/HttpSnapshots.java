@@ -252,20 +252,14 @@ public interface HttpSnapshots extends SnapshotApi {
                 || (answer.snapshot() != null && answer.snapshot().indices().isEmpty());
     }
 
-    /** The filter removes an empty list. Only the answer without it shows that there are no templates. */
+    /** Other templates can have large mappings. If no name matches, the server answers 404 with an empty list. */
     @Override
     default Reply<Outcome<Map<String, String>>> marks() {
-        String all = "/_component_template?master_timeout=3s";
-        String filtered = all + "&filter_path=component_templates.name,component_templates.component_template._meta";
-        return Outcome.then(
-                client().ask(Request.get(filtered, MarkJson.class, MarkJson::marks)
-                        .as(Kind.TABLE)
-                        .refusable()),
-                marks -> marks.isPresent()
-                        ? Reply.answer(new Outcome.Accepted<>(marks.get()))
-                        : client().ask(Request.get(all, MarkJson.class, MarkJson::required)
-                                .as(Kind.TABLE)
-                                .refusable()));
+        String path = "/_component_template/" + MarkJson.PREFIX + "*?master_timeout=3s";
+        return client().ask(Request.get(path, MarkJson.class, MarkJson::marks)
+                .accepting(error -> MarkJson.isNone(error) ? Optional.of(Map.of()) : Optional.empty())
+                .as(Kind.TABLE)
+                .refusable());
     }
 
     @Override

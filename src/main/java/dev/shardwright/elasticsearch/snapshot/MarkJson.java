@@ -1,37 +1,36 @@
 package dev.shardwright.elasticsearch.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
+import dev.shardwright.elasticsearch.answer.RawError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The answer with all component templates. A mark is an empty one: it has no effect on indices, needs no shard, and all
+ * The answer with the marks. A mark is an empty component template: it has no effect on indices, needs no shard, and all
  * supported servers have them.
  */
-record MarkJson(Optional<List<Template>> componentTemplates) {
+record MarkJson(List<Template> componentTemplates) {
     static final String PREFIX = "shardwright-";
     static final String KEY = "shardwright_mark";
 
     record Template(String name, Optional<JsonNode> componentTemplate) {}
 
-    /** Empty if the answer has no list. */
-    Optional<Map<String, String>> marks() {
-        return componentTemplates.map(templates -> {
-            Map<String, String> marks = new TreeMap<>();
-            for (Template template : templates) {
-                template.componentTemplate
-                        .filter(content -> template.name.startsWith(PREFIX))
-                        .map(content -> content.path("_meta").path(KEY).textValue())
-                        .ifPresent(text -> marks.put(template.name.substring(PREFIX.length()), text));
-            }
-            return marks;
-        });
+    Map<String, String> marks() {
+        Map<String, String> marks = new TreeMap<>();
+        for (Template template : componentTemplates) {
+            template.componentTemplate
+                    .filter(content -> template.name.startsWith(PREFIX))
+                    .map(content -> content.path("_meta").path(KEY).textValue())
+                    .ifPresent(text -> marks.put(template.name.substring(PREFIX.length()), text));
+        }
+        return marks;
     }
 
-    Map<String, String> required() {
-        return marks().orElseThrow(() -> new MalformedAnswerException("component_templates is missing"));
+    /** Only an empty list shows that there are no marks: a proxy can answer 404, too. */
+    static boolean isNone(RawError error) {
+        JsonNode list = error.body().path("component_templates");
+        return error.status() == 404 && list.isArray() && list.isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -36,7 +37,9 @@ public final class UpgradeFactsReader {
     }
 
     private static Reply<List<UpgradeFacts.Index>> indices(HttpData cluster) {
-        return named("settings of the indices", cluster.indices(List.of())).then(outcome -> switch (outcome) {
+        Reply<Outcome<List<IndexDetails>>> read =
+                Outcome.then(cluster.catalogReader().indicesWithoutAliases(), all -> all.requiring(index -> true));
+        return named("settings of the indices", read).then(outcome -> switch (outcome) {
             case Accepted<List<IndexDetails>>(var all) ->
                 Reply.answer(all.stream().map(UpgradeFacts.Index::of).toList());
             case Refused<List<IndexDetails>>(var why) ->

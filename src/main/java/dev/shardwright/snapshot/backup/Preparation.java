@@ -65,7 +65,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
 
     /** Null if the cluster does not report them. */
     private List<String> plugins() {
-        return cluster.ask(api -> Reply.answer(api.features().asOptional()))
+        return cluster.ask(api -> Reply.answer(api.featuresOfNodes().asOptional()))
                 .map(features -> features.plugins().stream().sorted().toList())
                 .orElse(null);
     }

@@ -40,8 +40,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                     .filter(definition -> !ignored.contains(key))
                     .forEach(plan::add));
         }
-        Map<String, JsonNode> analysis =
-                clusters.source().ask(api -> api.definitionApi().analysisOfIndices());
+        Map<String, JsonNode> analysis = clusters.source().require(api -> api.analysis(source.indices()));
         source.indices().stream()
                 .filter(analysis::containsKey)
                 .flatMap(index -> DefinitionContent.inAnalysis(analysis.get(index)).stream())
@@ -91,7 +90,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
         }
         Map<String, Map<String, String>> filters = filters(plan);
         if (!filters.isEmpty()) {
-            ClusterFeatures nodes = clusters.target().ask(DataApi::features);
+            ClusterFeatures nodes = clusters.target().ask(DataApi::featuresOfNodes);
             filters.values().removeIf(nodes::canHold);
             filters.replaceAll((name, own) -> nodes.unmatched(own));
         }

@@ -33,7 +33,6 @@ final class FakeDefinitions implements DefinitionApi {
     private static final Map<String, JsonNode> PARSED = new ConcurrentHashMap<>();
 
     final Map<Definition, JsonNode> stored = new HashMap<>();
-    final Map<String, JsonNode> analysis = new TreeMap<>();
     /** What the operator has created, in this order. */
     final List<String> created = new ArrayList<>();
 
@@ -123,11 +122,6 @@ final class FakeDefinitions implements DefinitionApi {
         created.add(definition.toString());
         stored.put(definition, content.deepCopy());
         return accepted(new Done());
-    }
-
-    @Override
-    public Reply<Map<String, JsonNode>> analysisOfIndices() {
-        return Reply.answer(Map.copyOf(analysis));
     }
 
     @Override

@@ -186,7 +186,7 @@ class MigrationDefinitionsTest {
             """)
     void whatCannotBeCopiedIsNamedUntilTheTargetHasTheSame(String name, String pipeline, String analysis) {
         source.put(name, "{content: a}").put("Pipeline/inner", pipeline);
-        source.analysis.put("orders", FakeDefinitions.json(analysis));
+        migration.source.analysis.put("orders", FakeDefinitions.json(analysis));
         assertWaits("TargetNotPrepared", name + " is missing on the target, and cannot be copied");
         target.put(name, "{content: b}");
         assertWaits("TargetNotPrepared", name + " differs");
