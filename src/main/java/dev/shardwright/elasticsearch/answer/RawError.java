@@ -58,6 +58,12 @@ public record RawError(
         return status == wantedStatus && isOf(wantedType);
     }
 
+    /** Whether the server says that an object does not exist. A proxy that does not know the path also answers 404. */
+    public boolean isAbsence() {
+        boolean isList = body.isObject() && !body.has("error") && !body.has("message") && !body.has("Message");
+        return status == 404 && (type.isPresent() || isList);
+    }
+
     public boolean isOf(String wantedType) {
         return type.filter(wantedType::equals).isPresent();
     }

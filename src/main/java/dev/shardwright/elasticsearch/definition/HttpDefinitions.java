@@ -63,7 +63,7 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
                 "read " + kind + "/*",
                 client.ask(request.accepting(error -> isNotOffered(error)
                                 ? Optional.of(Optional.empty())
-                                : error.status() == 404 ? Optional.of(Optional.of(Map.of())) : Optional.empty())
+                                : error.isAbsence() ? Optional.of(Optional.of(Map.of())) : Optional.empty())
                         .as(Kind.TABLE)
                         .refusable()));
     }
@@ -79,7 +79,7 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
         String all = definition.kind() == Definition.Kind.SynonymSet ? "?size=10000" : "";
         Request<Optional<JsonNode>> request = Request.get(
                         route.of(definition) + all, ObjectNode.class, answer -> DefinitionJson.one(definition, answer))
-                .accepting(error -> isNotOffered(error) || error.status() == 404
+                .accepting(error -> isNotOffered(error) || error.isAbsence()
                         ? Optional.of(Optional.empty())
                         : Optional.empty());
         return needing(

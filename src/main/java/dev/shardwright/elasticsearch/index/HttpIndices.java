@@ -334,7 +334,9 @@ public interface HttpIndices extends IndexApi {
     default Reply<ClusterFeatures> features() {
         Request<Optional<String>> license = Request.get(
                         "/_license?filter_path=license.type", FeaturesJson.License.class, FeaturesJson.License::type)
-                .accepting(error -> Optional.of(Optional.empty()));
+                .accepting(error -> error.status() < 500 && error.status() != 408 && error.status() != 429
+                        ? Optional.of(Optional.empty())
+                        : Optional.empty());
         return featuresOfNodes().then(nodes -> lifecyclePolicies().then(names -> client().ask(license)
                 .then(type -> Reply.answer(new ClusterFeatures(nodes.dataNodes(), nodes.plugins(), names, type)))));
     }
