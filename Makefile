@@ -36,10 +36,11 @@ test-tools:
 	@dev/require-test-tools
 
 .PHONY: lint
-lint: ## Runs shellcheck, ruff and mypy, checks the format, and compiles with Error Prone, where any warning is an error
+lint: ## Runs shellcheck, ruff, mypy and actionlint, checks the format, and compiles with Error Prone, where any warning is an error
 	@dev/require-jdk
 	@dev/lint-shell
 	@dev/lint-python
+	@dev/lint-workflows
 	@$(MVN) -Plint spotless:check test-compile
 
 .PHONY: check
@@ -65,7 +66,7 @@ e2e: jar ## Runs the most important end-to-end tests on real pods
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full
 
 .PHONY: e2e-full
-e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'
+e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
 
 .PHONY: bench

@@ -24,7 +24,7 @@ jobs:
     outputs:
       image: ${{ steps.name.outputs.image }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - run: dev/release --check "$TAG"
       # The name of an owner can have capital letters, and that of an image cannot.
       - name: Name the image
@@ -37,9 +37,16 @@ jobs:
       contents: read
     uses: ./.github/workflows/test.yml
 
+  # The tag can be newer than the last night, so all end-to-end tests run again.
+  nightly:
+    needs: versions
+    permissions:
+      contents: read
+    uses: ./.github/workflows/nightly.yml
+
   # Each image is built on its own processor, because the build runs the operator once for its class cache.
   image:
-    needs: [versions, test]
+    needs: [versions, test, nightly]
     strategy:
       matrix:
         include:
@@ -52,14 +59,14 @@ jobs:
     env:
       IMAGE: ${{ needs.versions.outputs.image }}:${{ github.ref_name }}-${{ matrix.arch }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
       - run: docker build --provenance=false --tag "$IMAGE" .
       - run: dev/images/operator/check "$IMAGE"
-      - uses: docker/login-action@v3
+      - uses: docker/login-action@c94ce9fb468520275223c153574b00df6fe4bcc9 # v3.7.0
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
@@ -78,18 +85,18 @@ jobs:
       IMAGE: ${{ needs.versions.outputs.image }}
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
       - run: dev/release "$TAG"
-      - uses: docker/login-action@v3
+      - uses: docker/login-action@c94ce9fb468520275223c153574b00df6fe4bcc9 # v3.7.0
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ github.token }}
-      - uses: sigstore/cosign-installer@v3
+      - uses: sigstore/cosign-installer@7e8b541eb2e61bf99390e1afd4be13a184e9ebc5 # v3.10.1
 
       - name: Publish the image for both processors
         id: image
@@ -117,13 +124,13 @@ jobs:
           cosign sign-blob --yes --bundle target/release/checksums.txt.sigstore.json target/release/checksums.txt
 
       - name: Provenance of the image
-        uses: actions/attest-build-provenance@v3
+        uses: actions/attest-build-provenance@96278af6caaf10aea03fd8d33a09a777ca52d62f # v3.2.0
         with:
           subject-name: ${{ env.IMAGE }}
           subject-digest: ${{ steps.image.outputs.digest }}
           push-to-registry: true
       - name: Provenance of the files
-        uses: actions/attest-build-provenance@v3
+        uses: actions/attest-build-provenance@96278af6caaf10aea03fd8d33a09a777ca52d62f # v3.2.0
         with:
           subject-checksums: target/release/checksums.txt
 

@@ -1,5 +1,5 @@
 # Tests each pull request, and each release before it is published.
-# This workflow needs GitHub and has never run. It is the only place where the tests use the official images.
+# This workflow needs GitHub and has never run.
 name: Test
 
 on:
@@ -24,14 +24,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
           cache: maven
       - run: make lint test
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:
           name: reports-of-tests
@@ -47,61 +47,16 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
       - run: docker build --tag shardwright:test .
       - run: dev/images/operator/check shardwright:test
 
-  # Needs the runner of a public repository: 4 processors and 16 GB of memory.
   end-to-end:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 150
-    env:
-      CLUSTER: kind
-      # Otherwise, the tests on kind run a stand-in for Kibana.
-      E2E_KIBANA_IMAGE: official
-      # The nodes of four test classes at a time do not fit into the memory.
-      MAVEN_ARGS: -De2e.parallelism=2
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-
-      # Docker and each of the three workers store three versions of Elasticsearch.
-      - name: Prepare the runner
-        run: |
-          sudo rm -rf /usr/share/dotnet /usr/share/swift /usr/local/.ghcup /usr/local/lib/android /opt/hostedtoolcache/CodeQL
-          sudo sysctl fs.inotify.max_user_instances=512 fs.inotify.max_user_watches=524288
-          df -h /
-
-      # Without KIND_IMAGE, dev/kind/cluster builds all images itself if one pull fails. With it, a failed pull is an error.
-      - name: Select the official images
-        run: |
-          # shellcheck source=/dev/null
-          . dev/versions
-          echo "KIND_IMAGE=kindest/node:$KUBERNETES" >>"$GITHUB_ENV"
-
-      # As root, because the tests of snapshots are skipped unless dev/images can build their S3 server and OpenSearch.
-      - name: make e2e
-        run: sudo --preserve-env=CLUSTER,E2E_KIBANA_IMAGE,JAVA_HOME,KIND_IMAGE,MAVEN_ARGS env "PATH=$PATH" make e2e
-
-      - name: Check that the images came from their registry
-        run: |
-          docker image ls --digests --format '{{.Repository}}:{{.Tag}} {{.Digest}}' | grep '/elasticsearch/elasticsearch:.* sha256:'
-
-      - name: Make the reports readable
-        if: failure()
-        run: sudo chown -R "$USER" target
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with:
-          name: reports-of-end-to-end-tests
-          path: |
-            target/surefire-reports
-            target/e2e
-            target/dev.log
+    uses: ./.github/workflows/end-to-end.yml
+    with:
+      name: short
+      target: e2e

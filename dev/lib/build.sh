@@ -56,6 +56,7 @@ get_official() {
     etcd) download "github.com/etcd-io/etcd/releases/download/$ETCD/etcd-$ETCD-linux-$arch.tar.gz" ;;
     coredns) download "github.com/coredns/coredns/releases/download/$COREDNS/coredns_${COREDNS#v}_linux_$arch.tgz" ;;
     prom*) download "github.com/prometheus/prometheus/releases/download/$PROMETHEUS/prometheus-${PROMETHEUS#v}.linux-$arch.tar.gz" ;;
+    actionlint-*) download "github.com/rhysd/actionlint/releases/download/${1#actionlint-}/actionlint_${1#actionlint-v}_linux_$arch.tar.gz" ;;
     helm-*) download "get.helm.sh/$1-linux-$arch.tar.gz" ;;
     kube-apiserver-v*)
       download "dl.k8s.io/release/${1#"$name"-}/bin/linux/$arch/$name"
@@ -81,6 +82,10 @@ get_from_debian() {
 # Gets all Kubernetes packages at once, because programs have moved between the packages in the past.
 get_from_conda_forge() {
   case $1 in
+    actionlint-*)
+      conda_programs "actionlint=${1#actionlint-v}"
+      mv actionlint "$1"
+      ;;
     helm-*)
       conda_programs "kubernetes-helm=${1#helm-v}"
       mv helm "$1"

@@ -38,7 +38,7 @@ class ReleaseWorkflowTest {
 
         assertThat(publishing).isNotEmpty().allSatisfy(job -> assertThat(
                         jobsBefore(job).toList().toString())
-                .contains("dev/release --check", "./.github/workflows/test.yml"));
+                .contains("dev/release --check", "./.github/workflows/test.yml", "./.github/workflows/nightly.yml"));
     }
 
     @Test
