@@ -3,7 +3,7 @@
 # demo, e2e and bench source this file, and then have KUBECONFIG and kubectl.
 DEV=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=$(dirname "$DEV")
-for part in common which-cluster elasticsearch-versions; do
+for part in common which-cluster elasticsearch-versions results-page; do
   # shellcheck source=/dev/null
   . "$DEV/lib/$part.sh"
 done
@@ -43,6 +43,10 @@ cluster_up() {
   esac
 }
 
+require_elasticsearch_8() {
+  [ "${ELASTICSEARCH_VERSIONS%%.*}" -ge 8 ] || die "the end-to-end tests need Elasticsearch 8 or 9. Name such a version in ELASTICSEARCH_VERSIONS."
+}
+
 nodes_pull_images() { [ "$CLUSTER" = existing ] || { [ "$CLUSTER" = kind ] && ! "$DEV/kind/cluster" makes-images; }; }
 
 operator_image() {
@@ -80,4 +84,13 @@ operator_install() {
   # Every build has the same tag, so the pods must be recreated to use the new image.
   [ -z "$earlier" ] || kubectl -n shardwright-system rollout restart deployment shardwright-operator >/dev/null
   kubectl -n shardwright-system rollout status deployment shardwright-operator --timeout=180s
+}
+
+# end_to_end_tests MAVEN-ARGUMENT...
+end_to_end_tests() {
+  cd "$ROOT" || exit
+  begin_results_page
+  step "end-to-end tests ($*). Results: $E2E_RESULTS"
+  # The suite reads the same image name, versions, samples and audit log.
+  IMAGE=$IMAGE dev/maven -Pe2e test "$@"
 }
