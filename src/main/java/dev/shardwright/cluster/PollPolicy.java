@@ -10,6 +10,9 @@ final class PollPolicy {
     /** Whether a poll has shown that no shutdown registration needs attention. */
     private boolean withoutShutdowns;
 
+    /** Whether the cluster was read-only, so that its registrations could not be read. */
+    private boolean wasReadOnly;
+
     /** A cluster is polled less often when nothing must be changed or removed in it, or when only a user can continue. */
     PollMode of(Plan plan) {
         // A master of the old owner lets the operator read only health and nodes, and no step needs more.
@@ -22,6 +25,10 @@ final class PollPolicy {
         } else if (plan.nothingLeftBehind() || plan.isHibernated()) {
             clean = true;
         }
+        if (wasReadOnly && !plan.readOnly()) {
+            withoutShutdowns = false;
+        }
+        wasReadOnly = plan.readOnly();
         plan.readsShutdowns().ifPresent(reads -> withoutShutdowns = !reads);
         PollMode detailed = plan.needsSizes() || plan.isSettled() ? PollMode.CHANGING : PollMode.RESTARTING;
         if (!withoutShutdowns && plan.bootstrap().isOver() && !plan.isHibernated()) {

@@ -11,6 +11,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.ShardCopy;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.TestPlugin;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -30,6 +31,7 @@ class LaggingNodeTest {
     @Test
     @DisplayName("Lagging node: the last copy of a shard is not restarted, although the data nodes still list a second")
     void lastCopyStays(Operator operator, TestNamespaces namespaces) {
+        TestPlugin.requireFor("nodes that lag");
         operator.awaitReady();
         ClusterManifest manifest =
                 ClusterManifest.load("small").withVersion(AVAILABLE.major(9)).put("/config", PATIENT_MASTER);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -13,6 +14,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
@@ -51,7 +53,7 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     @Override
     public Reply<ClusterFacts> facts() {
         return cluster.state().then(state -> cluster.health()
-                .then(health -> cluster.shutdowns().then(shutdowns -> settings().then(settings -> hasDesiredNodes()
+                .then(health -> shutdowns().then(shutdowns -> settings().then(settings -> hasDesiredNodes()
                         .then(desired -> Reply.answer(new ClusterFacts(
                                 state.view(),
                                 state.shards(),
@@ -59,6 +61,16 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                                 shutdowns,
                                 effective(settings),
                                 desired)))))));
+    }
+
+    /** A takeover must see the registrations of the old owner. */
+    private Reply<Shutdowns> shutdowns() {
+        return cluster.shutdowns().then(shutdowns -> shutdowns instanceof Shutdowns.Blocked
+                ? Reply.failure(
+                        FailureKind.BLOCKED,
+                        "The cluster is read-only. Set cluster.blocks.read_only and cluster.blocks.read_only_allow_delete"
+                                + " to null.")
+                : Reply.answer(shutdowns));
     }
 
     private Reply<JsonNode> settings() {
