@@ -1,88 +1,207 @@
 package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigInteger;
-import java.util.Comparator;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.content.ContentRecord.Entry;
+import dev.shardwright.content.Written.Part;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
-/** Never moves an alias back that a rollover or a person has moved to another index. */
-record AliasRule(Declared declared, Observed.Indices indices) {
-    private static final String WRITE_INDEX = "is_write_index";
+/**
+ * Decides about the aliases of an index. A change of the spec moves an alias in one request, so that no write fails. An alias
+ * that a rollover or a person has moved is never moved back.
+ */
+record AliasRule(AliasHolders holders) {
+    /** In the record, like the next notes before the name of an alias: the index has had it. */
+    private static final String HAD = "alias ";
 
-    /** A rollover adds one to the number at the end of the name. */
-    private static final Pattern NUMBERED = Pattern.compile("(.*-)([0-9]+)");
+    /** The spec has declared it, and not as the write index. */
+    private static final String READS = "reads ";
 
-    /** A later index of the same series that has the alias, and gets it not from the spec. */
-    Optional<String> successor(String index, String alias) {
-        return others(index, alias).filter(other -> follows(other, index)).findFirst();
-    }
+    /** The index has yet to get it. */
+    private static final String AWAITS = "awaits ";
+
+    /** It may take the alias from another index. The record may have lost that index by now. */
+    private static final String TAKES = "takes ";
 
     /**
-     * The index to which an alias has moved; empty if there is none.
+     * How a new index gets its aliases.
      *
-     * @param hadIt whether the index has had the alias
+     * @param notes for the record, so that another attempt continues with the later ones
      */
-    Optional<String> movedTo(String index, String alias, boolean hadIt) {
-        return hadIt ? others(index, alias).findFirst() : successor(index, alias);
+    record Start(ObjectNode atCreation, List<Change.Write> later, List<String> notes) {}
+
+    static boolean hasHad(Entry entry, String alias) {
+        return entry.seen().contains(HAD + alias);
     }
 
-    Optional<JsonNode> stored(String index, String alias) {
-        return Optional.ofNullable(
-                indices.aliases().getOrDefault(index, Map.of()).get(alias));
+    /** The notes of an intended index that still count when it exists. */
+    static List<String> pending(Entry entry) {
+        return entry.seen().stream()
+                .filter(note -> note.startsWith(AWAITS) || note.startsWith(TAKES))
+                .toList();
     }
 
-    /** The definition that the index must have; empty if it has it, or must not get it. */
-    Optional<ObjectNode> change(String index, String alias, JsonNode body, boolean hasMoved) {
-        Optional<JsonNode> stored = stored(index, alias);
-        ObjectNode wanted = body.deepCopy();
-        if (stored.isEmpty()) {
-            return hasMoved ? Optional.empty() : Optional.of(wanted);
+    boolean isAnyInUse(JsonNode aliases) {
+        return aliases.propertyStream().anyMatch(alias -> !holders.all(alias.getKey()).isEmpty());
+    }
+
+    /** Why an absent index is not created; empty if none of its aliases has rolled over. */
+    Optional<String> rolledOver(String index, JsonNode aliases) {
+        return aliases.propertyStream()
+                .flatMap(alias -> holders.successor(index, alias.getKey())
+                        .map(later -> "it is not created, because its alias %s has rolled over to %s"
+                                .formatted(alias.getKey(), later))
+                        .stream())
+                .findFirst();
+    }
+
+    Start start(ObjectId id, JsonNode aliases, Entry known) {
+        Start start = new Start(Bodies.empty(), new ArrayList<>(), new ArrayList<>());
+        for (Map.Entry<String, JsonNode> declared : aliases.properties()) {
+            String alias = declared.getKey();
+            ObjectNode options = AliasDefinition.of(declared.getValue());
+            if (holders.all(alias).isEmpty()) {
+                start.atCreation().set(alias, AliasDefinition.merged(MissingNode.getInstance(), options));
+                continue;
+            }
+            start.notes().add(AWAITS + alias);
+            arrival(id.name(), alias, options, known.seen().contains(TAKES + alias)).ifPresent(put -> {
+                start.later().add(put);
+                if (put.changesOthers()) {
+                    start.notes().add(TAKES + alias);
+                }
+            });
         }
-        if (!wanted.has(WRITE_INDEX) || (hasMoved && wanted.get(WRITE_INDEX).asBoolean())) {
-            wanted.remove(WRITE_INDEX);
-            Optional.ofNullable(stored.get().get(WRITE_INDEX)).ifPresent(flag -> wanted.set(WRITE_INDEX, flag));
+        return start;
+    }
+
+    void compare(JsonNode aliases, IndexChanges changes) {
+        for (Map.Entry<String, JsonNode> declared : aliases.properties()) {
+            String alias = declared.getKey();
+            ObjectNode options = AliasDefinition.of(declared.getValue());
+            if (!isNewlyDeclared(alias, options, changes) || !arrive(alias, options, changes)) {
+                keep(alias, options, changes);
+            }
         }
-        return has(stored.get(), wanted) ? Optional.empty() : Optional.of(wanted);
     }
 
-    /** Elasticsearch stores routing as index_routing and search_routing. */
-    private static boolean has(JsonNode stored, ObjectNode wanted) {
-        JsonNode routing = wanted.path("routing");
-        return (!wanted.has("filter") || Bodies.isSame(wanted.get("filter"), stored.path("filter")))
-                && Stream.of(WRITE_INDEX, "is_hidden", "index_routing", "search_routing")
-                        .allMatch(field -> {
-                            JsonNode value =
-                                    !wanted.has(field) && field.endsWith("_routing") ? routing : wanted.path(field);
-                            return value.isMissingNode()
-                                    || Bodies.asStored(value).equals(Bodies.asStored(stored.path(field)));
-                        });
+    /** Whether the spec has added the alias, or made this its write index. An adopted index may have rolled over before. */
+    private boolean isNewlyDeclared(String alias, ObjectNode options, IndexChanges changes) {
+        if (changes.remembers(AWAITS + alias)
+                || (changes.remembers(READS + alias) && AliasDefinition.isWriteIndex(options))) {
+            return true;
+        }
+        return !changes.mayHaveHad(HAD + alias)
+                && holders.successor(changes.id.name(), alias).isEmpty();
     }
 
-    /** The last name first. */
-    private Stream<String> others(String index, String alias) {
-        return indices.aliasNames().entrySet().stream()
-                .filter(other -> other.getValue().contains(alias))
-                .map(Map.Entry::getKey)
-                .filter(other -> !other.equals(index) && !isDeclared(other, alias))
-                .sorted(Comparator.reverseOrder());
+    /** Returns false if nothing is left to do for a newly declared alias. */
+    private boolean arrive(String alias, ObjectNode options, IndexChanges changes) {
+        String index = changes.id.name();
+        JsonNode stored = holders.stored(index, alias);
+        boolean takes = changes.remembers(TAKES + alias);
+        boolean lacksWrites = AliasDefinition.isWriteIndex(options) && !AliasDefinition.isWriteIndex(stored);
+        Optional<Change.PutAlias> put = arrival(index, alias, options, takes);
+        boolean isTaking = takes && put.filter(Change.PutAlias::changesOthers).isPresent();
+        if (stored.isObject() && !lacksWrites && !isTaking) {
+            return false;
+        }
+        changes.remember(AWAITS + alias);
+        if (put.isEmpty()) {
+            changes.problem(
+                    ContentReason.NameTaken,
+                    ("its alias %s belongs to the index %s, and writes to it would fail with a second index. To move it,"
+                                    + " declare it on that index first, with existing: Adopt. To share it, set"
+                                    + " is_write_index")
+                            .formatted(alias, holders.others(index, alias).getFirst()));
+            return true;
+        }
+        if (takes || put.get().changesOthers()) {
+            changes.remember(TAKES + alias);
+        }
+        if (put.get().changesOthers() && changes.index.blocksWrites()) {
+            changes.problem(
+                    ContentReason.DependencyNotApplied,
+                    "the alias " + alias + " moves when this index has no block for writes: remove the block");
+            return true;
+        }
+        changes.write(put.get());
+        return true;
     }
 
-    private boolean isDeclared(String index, String alias) {
-        JsonNode body = declared.bodies().get(Section.Indices.named(index));
-        return body != null && body.path("aliases").has(alias);
+    /** The request that gives an index a newly declared alias; empty if it would stop the writes to an index of others. */
+    private Optional<Change.PutAlias> arrival(String index, String alias, ObjectNode options, boolean takes) {
+        JsonNode stored = holders.stored(index, alias);
+        List<String> others = holders.others(index, alias);
+        
+        boolean replacesOne = others.size() == 1
+                && holders.undeclared(index, alias).equals(others)
+                && !holders.isShared(index, alias)
+                && !AliasDefinition.isReadOnly(options);
+        if (replacesOne) {
+            String from = others.getFirst();
+            JsonNode theirs = holders.stored(from, alias);
+            if (holders.mayTake(index, alias, from, takes)) {
+                
+                ObjectNode body = AliasDefinition.merged(stored.isObject() ? stored : theirs, options);
+                return Optional.of(new Change.PutAlias(alias, body, List.of(from), Map.of()));
+            }
+            if (!theirs.has(AliasDefinition.WRITE_INDEX) && !AliasDefinition.isWriteIndex(options)) {
+                return Optional.empty();
+            }
+        }
+        Map<String, ObjectNode> demoted = new TreeMap<>();
+        for (String other : others) {
+            if (AliasDefinition.isWriteIndex(options)
+                    && AliasDefinition.isWriteIndex(holders.stored(other, alias))
+                    && !AliasDefinition.isWriteIndex(holders.declaration(other, alias))
+                    && holders.mayTake(index, alias, other, takes)) {
+                demoted.put(other, holders.stored(other, alias).deepCopy());
+            }
+        }
+        return Optional.of(new Change.PutAlias(alias, AliasDefinition.merged(stored, options), List.of(), demoted));
     }
 
-    private static boolean follows(String later, String index) {
-        Matcher one = NUMBERED.matcher(index);
-        Matcher other = NUMBERED.matcher(later);
-        return one.matches()
-                && other.matches()
-                && other.group(1).endsWith(one.group(1)) // ILM adds a prefix to an index that it shrinks
-                && new BigInteger(other.group(2)).compareTo(new BigInteger(one.group(2))) > 0;
+    /** Repairs an alias that the index has had, unless another index has got it or its writes. */
+    private void keep(String alias, ObjectNode options, IndexChanges changes) {
+        String index = changes.id.name();
+        JsonNode stored = holders.stored(index, alias);
+        List<String> undeclared = holders.undeclared(index, alias);
+        changes.remember(HAD + alias);
+        if (!AliasDefinition.isWriteIndex(options)) {
+            changes.remember(READS + alias);
+        }
+        if (stored.isMissingNode() && !undeclared.isEmpty()) {
+            changes.leaveAlone("its alias " + alias + " has moved to another index");
+            return;
+        }
+        if (AliasDefinition.isWriteIndex(options)
+                && !AliasDefinition.isWriteIndex(stored)
+                && undeclared.stream().anyMatch(other -> holders.mayBeWriteIndex(other, alias))) {
+            changes.leaveAlone("another index has become the write index of its alias " + alias);
+            options.remove(AliasDefinition.WRITE_INDEX);
+        }
+        List<Difference> differences = AliasDefinition.differences(alias, options, stored);
+        if (stored.isMissingNode()
+                || changes.needsSending(Part.alias(changes.id, alias), differences, options, stored)) {
+            changes.write(new Change.PutAlias(alias, AliasDefinition.merged(stored, options), List.of(), Map.of()));
+        } else if (!options.has(AliasDefinition.WRITE_INDEX) && lacksWriteIndex(alias)) {
+            changes.warn(
+                    ContentReason.NoWriteIndex,
+                    "its alias " + alias + " has several indices and no write index, so writes to it fail. Set"
+                            + " is_write_index to true on one index, or to false if the alias is only for searches");
+        }
+    }
+
+    private boolean lacksWriteIndex(String alias) {
+        List<String> all = holders.all(alias);
+        return all.size() > 1
+                && all.stream().noneMatch(index -> holders.mayBeWriteIndex(index, alias));
     }
 }

@@ -9,9 +9,12 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.kubernetes.Digest;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Operations on the JSON of bodies. */
@@ -20,6 +23,7 @@ final class Bodies {
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
     private static final int DIGITS = 12;
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,30})(\\.[0-9]{1,30})?([eE][-+]?[0-9]{1,3})?");
 
     private Bodies() {}
 
@@ -81,7 +85,45 @@ final class Bodies {
 
     /** Whether these stored settings have the value. They have null for a setting that is absent. */
     static boolean hasSetting(Map<String, JsonNode> stored, String key, JsonNode value) {
-        return asStored(value).equals(asStored(stored.getOrDefault(key, NullNode.getInstance())));
+        return isSameSetting(value, stored.getOrDefault(key, NullNode.getInstance()));
+    }
+
+    /** Whether a declared value is a stored one. Kubernetes turns 1.0 into 1, and a list of one is the same as its value. */
+    static boolean isSameSetting(JsonNode declared, JsonNode stored) {
+        if ((declared.isArray() && !stored.isNull()) || (stored.isArray() && !declared.isNull())) {
+            List<JsonNode> wanted = list(declared);
+            List<JsonNode> has = list(stored);
+            return wanted.size() == has.size()
+                    && IntStream.range(0, has.size()).allMatch(i -> isSameSetting(wanted.get(i), has.get(i)));
+        }
+        if (declared.isContainerNode() || stored.isContainerNode()) {
+            return isSame(declared, stored);
+        }
+        return asStored(declared).equals(asStored(stored))
+                || (declared.isNumber() && isSameNumber(declared.asText(), stored.asText()));
+    }
+
+    /** Whether two texts are the same number. With a zero at its beginning, a text is a name. */
+    static boolean isSameNumber(String one, String other) {
+        return NUMBER.matcher(one).matches()
+                && NUMBER.matcher(other).matches()
+                && new BigDecimal(one).compareTo(new BigDecimal(other)) == 0;
+    }
+
+    /** A stored value with the declared one over it. Objects are merged by key, and a null removes a key. */
+    static JsonNode merged(JsonNode stored, JsonNode declared) {
+        if (!declared.isObject()) {
+            return declared.deepCopy();
+        }
+        ObjectNode merged = stored.isObject() ? stored.deepCopy() : empty();
+        for (Map.Entry<String, JsonNode> part : declared.properties()) {
+            if (part.getValue().isNull()) {
+                merged.remove(part.getKey());
+            } else {
+                merged.set(part.getKey(), merged(merged.path(part.getKey()), part.getValue()));
+            }
+        }
+        return merged;
     }
 
     /** The elements of a list, or a single value, which Elasticsearch accepts instead. */

@@ -2,6 +2,7 @@ package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,5 +37,14 @@ record Change(ObjectId id, Action action, Write write, boolean isRepair) {
 
     record PutMappings(ObjectNode mappings) implements Write {}
 
-    record PutAlias(String alias, ObjectNode body) implements Write {}
+    /**
+     * @param leaving the indices that lose the alias in the same request
+     * @param demoted the stored options of the indices that keep it, and are no longer its write index
+     */
+    record PutAlias(String alias, ObjectNode body, List<String> leaving, Map<String, ObjectNode> demoted)
+            implements Write {
+        boolean changesOthers() {
+            return !leaving.isEmpty() || !demoted.isEmpty();
+        }
+    }
 }

@@ -90,7 +90,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
                 .toList();
         OwnerRule owners = known.with(known.own().including(marked, ContentRecord.Entry.INTENDED));
         Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of());
-        ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Set.of());
+        ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
         ContentWriter writer = new ContentWriter(cluster);
         writer.apply(plan, () -> false);
         Map<ObjectId, Finding> left = writer.failures();

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -21,9 +20,8 @@ import java.util.stream.Stream;
  */
 record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> warnings, ContentRecord record) {
 
-    /** @param written the objects that were written directly before the observation, so that it shows their result */
     static ContentPlan of(
-            Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Set<ObjectId> written) {
+            Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Written written) {
         Rules rules = new Rules(declared, policy, owners, observed, written);
         Map<ObjectId, Decision> decisions = new TreeMap<>();
         declared.bodies().forEach((id, body) -> decisions.put(id, rules.declared(id, body)));
@@ -81,7 +79,7 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
     }
 
     private record Rules(
-            Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Set<ObjectId> written) {
+            Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Written written) {
 
         Decision declared(ObjectId id, JsonNode body) {
             Optional<Finding> taken = owners.takenByRival(id);
@@ -93,9 +91,9 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
                 return unknown(id).withProblem(new Finding(id, ContentReason.ObjectRefused, unavailable));
             }
             return switch (id.section()) {
-                case Settings -> new SettingRule(owners, observed, written).declared(id, body);
+                case Settings -> new SettingRule(owners, observed, written.objects()).declared(id, body);
                 case Indices -> new IndexRule(owners, declared, observed.indices(), written).declared(id, body);
-                default -> new ObjectRule(owners, observed, written).declared(id, body);
+                default -> new ObjectRule(owners, observed, written.objects()).declared(id, body);
             };
         }
 
@@ -111,8 +109,8 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
             }
             Entry entry = owners.own().entry(id).orElseThrow();
             return id.section() == Section.Settings
-                    ? new SettingRule(owners, observed, written).removed(id, entry)
-                    : new ObjectRule(owners, observed, written).removed(id, entry);
+                    ? new SettingRule(owners, observed, written.objects()).removed(id, entry)
+                    : new ObjectRule(owners, observed, written.objects()).removed(id, entry);
         }
 
         /** Nothing can be decided, so the object is neither written nor removed nor forgotten. */

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a ClusterContent manages. It is a mark in the cluster, so it outlives the status, other resources can read it, and a
@@ -40,11 +41,12 @@ record ContentRecord(
      * @param spec the digest of the body that was applied; empty until it was
      * @param answer the digest of what the cluster had then, which differs from the body by defaults and notation
      * @param tombstone for an index that is about to be created: the UUID of the last deleted index of this name
-     * @param seen the declared aliases and the policy that an index has had
+     * @param seen notes about the past of an index, such as the declared aliases and the policy that it has had
+     * @param sent digests of the parts of an index that were sent, and that Elasticsearch shows in another form
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Entry(String spec, String answer, String tombstone, List<String> seen) {
-        static final Entry INTENDED = new Entry("", "", "", List.of());
+    record Entry(String spec, String answer, String tombstone, List<String> seen, List<String> sent) {
+        static final Entry INTENDED = new Entry("", "", "", List.of(), List.of());
 
         /** It was applied, and it is not known with which body. */
         static final Entry APPLIED = applied("?", "");
@@ -54,10 +56,21 @@ record ContentRecord(
             answer = Objects.requireNonNullElse(answer, "");
             tombstone = Objects.requireNonNullElse(tombstone, "");
             seen = Copies.of(seen);
+            sent = Copies.of(sent);
         }
 
         static Entry applied(String spec, String answer) {
-            return new Entry(spec, answer, "", List.of());
+            return new Entry(spec, answer, "", List.of(), List.of());
+        }
+
+        /** Elasticsearch has accepted the body, and shows something else. */
+        static Entry ignored(String spec, String answer) {
+            return applied(spec, "ignored " + answer);
+        }
+
+        Entry noting(List<String> notes) {
+            List<String> all = Stream.concat(seen.stream(), notes.stream()).distinct().sorted().toList();
+            return new Entry(spec, answer, tombstone, all, sent);
         }
 
         boolean isApplied() {

@@ -67,7 +67,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         OwnerRule owners = records.read(run.resource());
         Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());
         Observed observed = reader.read(declared, owners.own(), fileRoles);
-        ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Set.of());
+        ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING);
         if (spec().dryRun()) {
             run.write(report().dryRun(declared, access.warn(plan)));
             run.repeatAfter(DRIFT);

@@ -5,14 +5,17 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.content.Written.Part;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.elasticsearch.content.Primaries;
 import dev.shardwright.workflow.WaitingException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,8 @@ final class ContentWriter {
     private final TargetCluster cluster;
     private final List<Change> made = new ArrayList<>();
     private final Map<ObjectId, Finding> failures = new TreeMap<>();
+    private final Set<Part> parts = new HashSet<>();
+    private final Set<Part> equivalent = new HashSet<>();
 
     ContentWriter(TargetCluster cluster) {
         this.cluster = cluster;
@@ -44,13 +49,17 @@ final class ContentWriter {
         return failures;
     }
 
-    /** The objects whose stored form is now the result of their declared body. */
-    Set<ObjectId> written() {
-        return made.stream()
-                .filter(change -> !(change.write() instanceof Change.SetIndexSettings
-                        || change.write() instanceof Change.PutAlias))
-                .map(Change::id)
-                .collect(Collectors.toSet());
+    Written written() {
+        Set<ObjectId> objects = new HashSet<>();
+        for (Change change : made) {
+            switch (change.write()) {
+                case Change.PutMappings unused -> parts.add(Part.mappings(change.id()));
+                case Change.PutAlias put -> parts.add(Part.alias(change.id(), put.alias()));
+                case Change.SetIndexSettings unused -> {}
+                default -> objects.add(change.id());
+            }
+        }
+        return new Written(objects, parts, equivalent, failures.keySet());
     }
 
     /**
@@ -81,12 +90,19 @@ final class ContentWriter {
     private List<Change> makeAll(List<Change> changes, Set<ObjectId> unusable, BooleanSupplier mayChangeIndices) {
         List<Change> failed = new ArrayList<>();
         Optional<Boolean> changesIndices = Optional.empty();
+        Set<String> aliases = new HashSet<>();
         for (Change change : changes) {
             if (change.id().section() == Section.Indices) {
                 changesIndices = changesIndices.or(() -> Optional.of(mayChangeIndices.getAsBoolean()));
                 if (!changesIndices.orElseThrow()) {
                     continue;
                 }
+            }
+            if (change.write() instanceof Change.PutAlias put) {
+                if (aliases.add(put.alias())) {
+                    changeAlias(put.alias(), changes, unusable, failed);
+                }
+                continue;
             }
             missingTemplate(change, unusable)
                     .or(() -> send(change).map(answer -> RefusalRule.problem(change, answer)))
@@ -98,6 +114,38 @@ final class ContentWriter {
                             () -> made.add(change));
         }
         return failed;
+    }
+
+    /** All changes of one alias are one request, so that it has a write index at each moment. */
+    private void changeAlias(String alias, List<Change> changes, Set<ObjectId> unusable, List<Change> failed) {
+        AliasRequest request = new AliasRequest(alias, changes);
+        Optional<Finding> problem = Optional.empty();
+        for (ObjectId target : request.targets()) {
+            if (unusable.contains(target) || failures.containsKey(target)) {
+                problem = Optional.of(request.waitsFor(target, "has no other problem"));
+                break;
+            }
+            Primaries primaries = cluster.require(api -> api.contentApi().awaitPrimaries(target.name()));
+            if (primaries == Primaries.Starting) {
+                return; // the next attempt moves it
+            }
+            if (primaries == Primaries.Unassigned) {
+                problem = Optional.of(request.waitsFor(target, "has all primary shards. See GET _cluster/allocation/explain"));
+                break;
+            }
+        }
+        if (problem.isEmpty()) {
+            problem = ask(api -> api.changeAlias(alias, request.options(), request.leaving()))
+                    .map(answer -> RefusalRule.problem(request.changes().getFirst(), answer));
+        }
+        if (problem.isEmpty()) {
+            made.addAll(request.changes());
+            return;
+        }
+        for (Change change : request.changes()) {
+            failures.putIfAbsent(change.id(), new Finding(change.id(), problem.get().reason(), problem.get().message()));
+        }
+        failed.addAll(request.changes());
     }
 
     private Optional<Finding> missingTemplate(Change change, Set<ObjectId> unusable) {
@@ -122,12 +170,27 @@ final class ContentWriter {
             case Change.DeleteObject unused -> ask(api -> api.deleteObject(kind.orElseThrow(), name));
             case Change.CreateIndex create -> ask(api -> api.createIndex(name, create.body()));
             case Change.PutMappings(var mappings) -> ask(api -> api.putMappings(name, mappings));
-            case Change.PutAlias(var alias, var body) -> ask(api -> api.putAlias(name, alias, body));
-            case Change.SetIndexSettings(var settings) ->
-                setAll(settings, (api, some) -> api.putIndexSettings(name, some)).values().stream()
-                        .findFirst();
+            case Change.SetIndexSettings(var settings) -> setIndexSettings(change.id(), settings);
+            case Change.PutAlias unused -> throw new IllegalArgumentException("the changes of an alias are sent together");
             case Change.SetSetting unused -> throw new IllegalArgumentException("settings are sent together");
         };
+    }
+
+    /** Elasticsearch refuses a static setting also if the index uses that value, as a default or in another notation. */
+    private Optional<String> setIndexSettings(ObjectId id, Map<String, JsonNode> settings) {
+        Map<String, String> refused = setAll(settings, (api, some) -> api.putIndexSettings(id.name(), some));
+        settings.keySet().stream()
+                .filter(key -> !refused.containsKey(key))
+                .forEach(key -> parts.add(Part.setting(id, key)));
+        if (refused.values().stream().anyMatch(RefusalRule::needsNewIndex)) {
+            cluster.require(api -> api.contentApi().usedSettings(id.name())).forEach((key, used) -> {
+                if (refused.containsKey(key) && IndexSettingRule.isEquivalent(settings.get(key), used)) {
+                    refused.remove(key);
+                    equivalent.add(Part.setting(id, key));
+                }
+            });
+        }
+        return refused.values().stream().findFirst();
     }
 
     private void setSettings(List<Change> changes) {

@@ -33,6 +33,11 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                 && (now.equals(before)
                         || written.contains(id)
                         || SameContentRule.holds(id.section(), marked, stored.orElseThrow()));
+        Entry ignored = Entry.ignored(now.spec(), now.answer());
+        if (!isCurrent && stored.isPresent() && (written.contains(id) || before.equals(ignored))) {
+            return Decision.unchanged(Optional.of(ignored))
+                    .withProblem(new Difference("it", marked, stored.get(), false).notApplied(id));
+        }
         Action action = stored.isEmpty() ? Action.Create : isForeign ? Action.Adopt : Action.Update;
         Decision decision = isCurrent
                 ? Decision.unchanged(Optional.of(now))

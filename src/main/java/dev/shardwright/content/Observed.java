@@ -1,8 +1,8 @@
 package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.elasticsearch.content.AliasedIndex;
 import dev.shardwright.elasticsearch.content.StoredIndex;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,14 +25,14 @@ record Observed(
     /**
      * The declared indices.
      *
-     * @param aliases the definitions of their aliases, by index and alias
-     * @param aliasNames all indices that have a declared alias, with the names of their aliases
+     * @param aliases the options of the aliases of all indices that have a declared one, by index and alias
+     * @param aliased more about these indices; read only if an alias may have to move
      * @param tombstones the UUID of the last deleted index of each name; read only if an index may have to be created
      */
     record Indices(
             Map<String, StoredIndex> existing,
             Map<String, Map<String, JsonNode>> aliases,
-            Map<String, List<String>> aliasNames,
+            Map<String, AliasedIndex> aliased,
             Map<String, String> tombstones) {
         static final Indices NONE = new Indices(Map.of(), Map.of(), Map.of(), Map.of());
     }

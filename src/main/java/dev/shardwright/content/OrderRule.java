@@ -33,14 +33,7 @@ final class OrderRule {
                 .thenComparing(change -> change.id().section() == Section.Pipelines
                         ? positions.getOrDefault(change.id().name(), 0)
                         : 0)
-                .thenComparing(OrderRule::mayBecomeWriteIndex);
-    }
-
-    /** An alias has only one write index, so the earlier one must give it up first. */
-    private static boolean mayBecomeWriteIndex(Change change) {
-        return change.write() instanceof Change.CreateIndex
-                || (change.write() instanceof Change.PutAlias alias
-                        && alias.body().path("is_write_index").asBoolean());
+                .thenComparing(change -> change.write() instanceof Change.PutAlias);
     }
 
     /** A pipeline processor can be at any depth: in on_failure, or in foreach. */

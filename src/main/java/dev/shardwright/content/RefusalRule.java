@@ -10,16 +10,20 @@ final class RefusalRule {
     /** Elasticsearch has no type of error for these. */
     private static final Pattern OF_EXISTING_INDEX = Pattern.compile(
             "non dynamic setting|not updateable|cannot be changed from|conflicts with existing mapper|can't merge"
-                    + "|Cannot update parameter|can't be updated");
+                    + "|Cannot update parameter|can't be updated|cannot be updated|can't be changed|cannot change object");
 
     private RefusalRule() {}
 
     static Finding problem(Change change, String answer) {
         boolean isOfIndex =
                 change.write() instanceof Change.SetIndexSettings || change.write() instanceof Change.PutMappings;
-        return isOfIndex && OF_EXISTING_INDEX.matcher(answer).find()
+        return isOfIndex && needsNewIndex(answer)
                 ? new Finding(change.id(), ContentReason.NeedsNewIndex, withoutAdvice(answer) + IndexRule.WAY_OUT)
                 : new Finding(change.id(), ContentReason.ObjectRefused, answer);
+    }
+
+    static boolean needsNewIndex(String answer) {
+        return OF_EXISTING_INDEX.matcher(answer).find();
     }
 
     /** It advises to close the index. */

@@ -17,6 +17,8 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
     /** Instead of the digest of the answer, for a setting that Elasticsearch accepts and does not show. */
     private static final String HIDDEN = "hidden";
 
+    
+
     Decision declared(ObjectId id, JsonNode value) {
         Optional<JsonNode> stored = observed.find(id);
         Optional<Entry> before = owners.own().entry(id);
@@ -28,6 +30,11 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         boolean wasShown = before.filter(Entry.applied(digest, "")::equals).isPresent();
         if (stored.isEmpty() && !wasShown && (written.contains(id) || before.equals(Optional.of(hidden)))) {
             return Decision.unchanged(Optional.of(hidden));
+        }
+        Entry ignored = Entry.ignored(digest, Bodies.digest(stored.orElse(NullNode.getInstance())));
+        if (stored.isPresent() && (written.contains(id) || before.equals(Optional.of(ignored)))) {
+            return Decision.unchanged(Optional.of(ignored))
+                    .withProblem(new Difference("this setting", value, stored.get(), false).notApplied(id));
         }
         boolean isForeign = stored.isPresent() && before.isEmpty();
         Optional<Finding> refusal = isForeign ? owners.refusal(id, Optional.empty()) : Optional.empty();
@@ -41,8 +48,8 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
 
     /** A setting that is absent is not reset: Elasticsearch refuses that if it does not know the key. */
     Decision removed(ObjectId id, Entry entry) {
-        boolean exists = observed.find(id).isPresent() || (entry.answer().equals(HIDDEN) && !written.contains(id));
-        return exists
+        boolean exists = observed.find(id).isPresent() || entry.answer().equals(HIDDEN);
+        return exists && !written.contains(id)
                 ? Decision.change(
                         entry, new Change(id, Action.Delete, new Change.SetSetting(NullNode.getInstance()), false))
                 : Decision.FORGET;

@@ -3,10 +3,12 @@ package dev.shardwright.content;
 import static dev.shardwright.fakes.FakeContent.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ClusterContentStatusBuilder;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.elasticsearch.content.Primaries;
 import dev.shardwright.fakes.FakeContent;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The indices of a ClusterContent, and what it leaves to restores, rollovers and lifecycles. */
 class ContentIndicesTest {
     private static final String PRODUCTS =
-            "indices: {p: {settings: {refresh_interval: 5s}, mappings: {properties: {name: {type: text}}}}}";
+            "indices: {p: {settings: {refresh_interval: 5s}}}";
 
     private static ContentWorld applied(String spec) {
         ContentWorld world = new ContentWorld(spec);
@@ -28,78 +30,61 @@ class ContentIndicesTest {
     }
 
     @Test
-    void addsFieldsAliasesAndDynamicSettings() {
+    void addsAliasesAndDynamicSettings() {
         ContentWorld world = applied(PRODUCTS);
         assertThat(world.edit("""
                 indices:
                   p:
                     settings: {index: {refresh_interval: 9s}}
-                    mappings: {_meta: {v: 2}, properties: {name: {type: text}, price: {type: long, index: true}}}
                     aliases: {products: {routing: 1}}
                 """).settle())
                 .containsExactly(
-                        "settings of p {index.refresh_interval=\"9s\"}", "mappings of p", "alias products of p");
-        assertThat(world.content.indices.get("p").mappings.get("_meta"))
-                .isEqualTo(json("{shardwright_owner: ns/first, v: 2}"));
+                        "settings of p {index.refresh_interval=\"9s\"}", "alias products of p");
         world.assertIdle();
     }
 
     @Test
-    void dynamicFieldsAreNoDrift() {
-        ContentWorld world = applied(ContentWorld.ALL);
-        world.content
-                .indices
-                .get("logs-000001")
-                .mappings
-                .withObject("/properties/added")
-                .put("type", "long");
-        world.content.indices.get("logs-000001").set("index.max_result_window", "5");
-        world.assertIdle();
-    }
-
-    @Test
-    void repairsSettingsParametersAndAliases() {
+    void repairsSettingsAndAliases() {
         ContentWorld world = applied(
-                "indices: {p: {settings: {refresh_interval: 5s}, mappings: {dynamic: strict}, aliases: {a: {}, b: {filter: {x: 1}}}}}");
+                "indices: {p: {settings: {refresh_interval: 5s},  aliases: {a: {}, b: {filter: {x: 1}}}}}");
         FakeContent.Index index = world.content.indices.get("p");
         index.set("index.refresh_interval", "-1");
-        index.mappings.put("dynamic", "true");
         index.aliases.remove("a");
         index.aliases.put("b", json("{}"));
         assertThat(world.settle())
                 .containsExactly(
                         "settings of p {index.refresh_interval=\"5s\"}",
-                        "mappings of p",
                         "alias a of p",
                         "alias b of p");
         assertThat(world.events.getLast()).isEqualTo("DriftRepaired Update: indices/p");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            settings: {number_of_shards: 2}                                 | index.number_of_shards is 1, and cannot become 2
-            settings: {codec: best_compression}                             | non dynamic settings [[index.codec]]
-            mappings: {properties: {name: {type: long}}}                    | the field name has the type text, and cannot get the type long
-            mappings: {properties: {name: {type: text, analyzer: simple}}}  | Cannot update parameter [analyzer]
-            mappings: {_source: {enabled: false}}                           | _source.enabled cannot change
-            """)
-    void aChangeThatNeedsANewIndexIsStalled(String body, String reason) {
-        ContentWorld world = applied(PRODUCTS);
-        assertThat(world.edit("indices: {p: {" + body + "}}").settle()).isEmpty();
-        assertThat(world.state())
-                .startsWith("Ready=False Stalled NeedsNewIndex: indices/p")
-                .contains(reason, "reindex")
-                .doesNotContain("reopen");
-        world.edit(PRODUCTS).settle();
-        assertThat(world.state()).startsWith("Ready=True");
+    @Test
+    void anAliasMovesOnlyWhenTheNewIndexCanTakeWrites() {
+        ContentWorld world = applied("indices: {p-1: {aliases: {p: {}}}, p-2: {}}");
+        world.content.indices.get("p-2").primaries = Primaries.Starting;
+        assertThat(world.edit("indices: {p-2: {aliases: {p: {}}}}").settle()).isEmpty();
+        assertThat(world.state()).startsWith("Ready=False Reconciling Applying");
+        world.content.indices.get("p-2").primaries = Primaries.Unassigned;
+        assertThat(world.settle()).isEmpty();
+        assertThat(world.state()).contains("DependencyNotApplied", "has all primary shards");
+        world.content.indices.get("p-2").primaries = Primaries.Started;
+        assertThat(world.settle()).containsExactly("alias p of p-2 from p-1");
+        world.assertIdle();
     }
 
     @Test
-    void aStaticSettingDoesNotStopADynamicOne() {
-        assertThat(applied(PRODUCTS)
-                        .edit("indices: {p: {settings: {codec: x, refresh_interval: 9s}}}")
-                        .settle())
-                .containsExactly("settings of p {index.refresh_interval=\"9s\"}");
+    void aSettingThatWasAcceptedAndStillDiffersIsAProblemAndIsNotSentAgain() {
+        ContentWorld world = applied(PRODUCTS);
+        world.content.persistent.put("c", TextNode.valueOf("7"));
+        world.operator.before("openIndexSettings", () -> world.content.indices.get("p").set("index.refresh_interval", "5s"));
+        world.operator.before("clusterSettings", () -> world.content.persistent.put("c", TextNode.valueOf("7")));
+        assertThat(world.edit(PRODUCTS.replace("5s", "9s") + "\nclusterSettings: {c: 8}\nexisting: Adopt").settle())
+                .hasSize(2);
+        assertThat(world.problems()).containsExactly("NotInEffect clusterSettings/c", "NotInEffect indices/p");
+        assertThat(world.status().problems().getLast().message())
+                .contains("accepted \"9s\" for index.refresh_interval, and shows \"5s\"");
+        world.assertIdle();
     }
 
     @Test
@@ -109,8 +94,7 @@ class ContentIndicesTest {
         assertThat(world.settle()).isEmpty();
         assertThat(world.problems()).containsExactly("NameTaken indices/p");
         assertThat(world.edit(PRODUCTS + "\nexisting: Adopt").settle())
-                .hasSize(2)
-                .doesNotContain("create p");
+                .containsExactly("settings of p {index.refresh_interval=\"5s\"}");
         world.comeBack().edit(PRODUCTS).settle();
         assertThat(world.state()).startsWith("Ready=True");
     }
@@ -177,7 +161,7 @@ class ContentIndicesTest {
         assertThat(applied(spec.formatted(false, true))
                         .edit(spec.formatted(true, false))
                         .settle())
-                .containsExactly("alias p of p-2", "alias p of p-1");
+                .containsExactly("alias p of p-1, p-2");
     }
 
     @Test

@@ -95,6 +95,27 @@ class ContentSimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"KilledBefore, {}", "KilledAfter, {}", "KilledAfter, {is_write_index: true}"})
+    void killedAtEachRequestItStillMovesTheAliasOfAnAdoptedIndex(RequestOutcome how, String options) {
+        for (int request = 1; ; request++) {
+            ContentWorld world = new ContentWorld("existing: Adopt\nindices: {goods-1: {aliases: {goods: %s}}}".formatted(options));
+            world.content.indices.put("goods-1", new FakeContent.Index());
+            world.settle();
+            boolean wasKilled = killAt(world.edit("indices: {goods-2: {aliases: {goods: %s}}}".formatted(options)), request, how);
+            world.comeBack().settle();
+            assertThat(world.content.writes)
+                    .as("request %d", request)
+                    .containsExactly("alias goods of goods-1", "create goods-2", "alias goods of goods-2 from goods-1");
+            assertThat(world.state()).startsWith("Ready=True");
+            world.assertIdle();
+            if (!wasKilled) {
+                assertThat(request).isGreaterThan(15);
+                return;
+            }
+        }
+    }
+
     @Test
     void backWithoutItsStatusItWritesNothingToTheCluster() {
         ContentWorld world = new ContentWorld(FIRST);

@@ -36,7 +36,7 @@ import java.util.Set;
 
 /** A ClusterContent and its cluster, in virtual time. */
 final class ContentWorld extends SimulatedResource<ClusterContent, ClusterContentStatus> implements ContentReferences {
-    /** One object of each section. The answers about the component template and the index differ from their bodies. */
+    /** One object of each section. The answer about the component template differs from its body. */
     static final String ALL = """
             clusterSettings: {search.max_buckets: 20000, action: {auto_create_index: false}}
             lifecyclePolicies: {hot: {policy: {phases: {hot: {actions: {rollover: {max_age: 1d}}}}}}}
@@ -48,7 +48,6 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
             indices:
               logs-000001:
                 settings: {refresh_interval: 5s}
-                mappings: {properties: {name: {type: text, index: true}}}
                 aliases: {logs: {is_write_index: true}}
             roles: {reader: {indices: [{names: ["logs-*"], privileges: [read]}]}}
             roleMappings: {readers: {enabled: true, roles: [reader], rules: {field: {groups: readers}}}}
@@ -174,7 +173,7 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     private <T> T counting(Class<T> type, T client, ContentApi contentApi) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    sent += method.getName().matches("(put|create|delete)[A-Z].*") ? 1 : 0;
+                    sent += method.getName().matches("(put|create|delete|change)[A-Z].*") ? 1 : 0;
                     return method.getName().equals("contentApi")
                             ? contentApi
                             : Proxy.getInvocationHandler(client).invoke(client, method, arguments);

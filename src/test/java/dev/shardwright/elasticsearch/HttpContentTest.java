@@ -55,8 +55,9 @@ class HttpContentTest extends OneDataServerTest {
                         content().createIndex(name, BODY),
                         content().putIndexSettings(name, RESET),
                         content().putMappings(name, BODY),
-                        content().putAlias(name, "a", BODY),
-                        content().putAlias("a", name, BODY))
+                        content().changeAlias("a", Map.of(name, BODY), List.of()),
+                        content().changeAlias("a", Map.of("a", BODY), List.of(name)),
+                        content().changeAlias(name, Map.of("a", BODY), List.of()))
                 .forEach(reply -> assertThat(failure(reply).message()).contains("was not sent"));
         assertThat(server.sent()).isEmpty();
     }
@@ -64,12 +65,32 @@ class HttpContentTest extends OneDataServerTest {
     @Test
     void theBodyOfAnAliasCannotNameOtherIndices() {
         server.answers(200, "{\"acknowledged\":true}");
-        acceptedValue(content()
-                .putAlias(
-                        "a",
-                        "b",
-                        JsonNodeFactory.instance.objectNode().put("index", "*").put("routing", "1")));
-        assertThat(server.sent()).containsExactly("PUT /a/_alias/b?master_timeout=20s {\"routing\":\"1\"}");
+        ObjectNode options = JsonNodeFactory.instance.objectNode().put("indices", "*").put("index", "*").put("routing", "1");
+        acceptedValue(content().changeAlias("b", Map.of("a", options), List.of("old")));
+        assertThat(server.sent()).containsExactly("""
+                POST /_aliases?master_timeout=20s {"actions":[{"remove":{"index":"old","alias":"b"}},\
+                {"add":{"index":"a","routing":"1","alias":"b"}}]}""");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Pipeline          | a b                   | /_ingest/pipeline/a,b
+            IndexTemplate     | shop                  | /_index_template/shop
+            IndexTemplate     | shop shop-logs        | /_index_template/shop*
+            ComponentTemplate | a-shop-x@1 b-shop-y@1 | /_component_template/*-shop-*%401
+            LifecyclePolicy   | a                     | /_ilm/policy/a?filter_path=*.policy
+            """)
+    void asksForTheDeclaredObjectsInOneRequest(ContentKind kind, String names, String path) {
+        server.answers(404, "{}");
+        assertThat(acceptedValue(content().objects(kind, List.of(names.split(" ", -1))))).contains(Map.of());
+        assertThat(server.sent()).containsExactly("GET " + path + " ");
+    }
+
+    @Test
+    void somethingElseThatIsMissingDoesNotMeanThatAnObjectIsGone() {
+        server.answers(404, "{\"error\":{\"type\":\"index_not_found_exception\",\"reason\":\"no such index\"}}");
+        assertThat(errorOf(content().objects(ContentKind.Pipeline, NAMES)).status()).isEqualTo(404);
+        assertThat(errorOf(content().deleteObject(ContentKind.Role, "a")).status()).isEqualTo(404);
     }
 
     @Test
@@ -96,7 +117,7 @@ class HttpContentTest extends OneDataServerTest {
     void readsIndicesAndTheirDeletionsFromTheClusterState() {
         server.answers(200, """
                 {"metadata":{"cluster_uuid":"u","indices":{
-                  "a":{"state":"close","settings":{"index.x":"1"},"mappings":{"_doc":{"dynamic":"false"}},"aliases":[]},
+                  "a":{"state":"close","settings":{"index.x":"1","index.y":null},"mappings":{"_doc":{"dynamic":"false"}},"aliases":[]},
                   "behind-an-alias":{"state":"open","settings":{},"aliases":["b"]}},
                  "index-graveyard":{"tombstones":[
                   {"index":{"index_name":"c","index_uuid":"first"}},{"index":{"index_name":"c","index_uuid":"last"}}]}}}""");
@@ -107,7 +128,7 @@ class HttpContentTest extends OneDataServerTest {
                                 false,
                                 Map.of("index.x", TextNode.valueOf("1")),
                                 JsonNodeFactory.instance.objectNode().put("dynamic", "false"))));
-        assertThat(acceptedValue(content().indicesWith(List.of("b")))).containsEntry("behind-an-alias", List.of("b"));
+        assertThat(acceptedValue(content().indicesWith(List.of("b")))).containsKey("behind-an-alias");
         assertThat(acceptedValue(content().deletedIndices())).isEqualTo(Map.of("c", "last"));
     }
 
@@ -126,7 +147,7 @@ class HttpContentTest extends OneDataServerTest {
     void anIncompleteAnswerIsNeverAnEmptyClusterOrASuccess(String answer) {
         server.answers(200, answer);
         Stream.<Reply<?>>of(
-                        content().objects(ContentKind.IndexTemplate),
+                        content().objects(ContentKind.IndexTemplate, NAMES),
                         content().clusterSettings(),
                         content().indices(NAMES),
                         content().indicesWith(NAMES),
@@ -138,14 +159,16 @@ class HttpContentTest extends OneDataServerTest {
                         content().createIndex("a", BODY),
                         content().putIndexSettings("a", RESET),
                         content().putMappings("a", BODY),
-                        content().putAlias("a", "b", BODY))
+                        content().usedSettings("a"),
+                        content().awaitPrimaries("a"),
+                        content().changeAlias("b", Map.of("a", BODY), List.of()))
                 .forEach(reply -> assertThat(failure(reply).problem()).isEqualTo(FailureKind.MALFORMED));
     }
 
     @Test
     void partsOfTheWrongTypeAreNotUsed() {
         server.answers(200, "{\"a\":1}");
-        assertThat(failure(content().objects(ContentKind.Role)).problem()).isEqualTo(FailureKind.MALFORMED);
+        assertThat(failure(content().objects(ContentKind.Role, NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
         assertThat(failure(content().aliasesOf(NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
         server.answers(
                 200,

@@ -2,14 +2,17 @@ package dev.shardwright.fakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.AliasedIndex;
 import dev.shardwright.elasticsearch.content.ContentApi;
 import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.elasticsearch.content.Primaries;
 import dev.shardwright.elasticsearch.content.StoredIndex;
 import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.elasticsearch.definition.PolicyWriter;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,8 +34,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings, templates, pipelines, policies, roles and index definitions of a cluster. Like Elasticsearch, it stores
- * bodies in another form than it gets them, and refuses with the same words. It refuses each body that contains {@code nope}.
+ * The settings, templates, pipelines, policies and roles of a cluster, and its indices with dynamic settings and aliases. It
+ * serves the tests with lost requests and crashes, and {@code GeneratedStepsOnFakeTest} holds it to the same properties as the
+ * real server. It has no rules for mappings and static settings: test these on the real server. It refuses each body that
+ * contains {@code nope}.
  */
 public final class FakeContent implements ContentApi {
     public final Map<ContentKind, Map<String, JsonNode>> objects = new EnumMap<>(ContentKind.class);
@@ -56,7 +62,9 @@ public final class FakeContent implements ContentApi {
         public final Map<String, JsonNode> settings = new TreeMap<>();
         public final Map<String, JsonNode> aliases = new TreeMap<>();
         public final ObjectNode mappings = JsonNodeFactory.instance.objectNode();
+        public final Set<String> rolledOver = new TreeSet<>();
         public boolean isOpen = true;
+        public Primaries primaries = Primaries.Started;
 
         public void set(String key, String value) {
             settings.put(key, TextNode.valueOf(value));
@@ -89,15 +97,16 @@ public final class FakeContent implements ContentApi {
     public void rollOver(String alias, String from, String to) {
         ObjectNode definition = (ObjectNode) indices.get(from).aliases.remove(alias);
         indices.computeIfAbsent(to, name -> new Index()).aliases.put(alias, definition);
-        if (definition.has("is_write_index")) {
+        indices.get(from).rolledOver.add(alias);
+        if (definition.path("is_write_index").asBoolean()) {
             indices.get(from).aliases.put(alias, definition.deepCopy().put("is_write_index", false));
         }
     }
 
     @Override
-    public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind) {
+    public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind, List<String> names) {
         Map<String, JsonNode> copies = new TreeMap<>();
-        of(kind).forEach((name, body) -> copies.put(name, body.deepCopy()));
+        names.stream().filter(of(kind)::containsKey).forEach(name -> copies.put(name, of(kind).get(name).deepCopy()));
         return accepted(notOffered.contains(kind) ? Optional.empty() : Optional.of(copies));
     }
 
@@ -217,7 +226,7 @@ public final class FakeContent implements ContentApi {
                 ? JsonNodeFactory.instance
                         .arrayNode()
                         .addAll(value.valueStream().map(FakeContent::text).toList())
-                : TextNode.valueOf(value.asText());
+                                : value.isNull() ? value : TextNode.valueOf(value.asText());
     }
 
     private static Map<String, JsonNode> indexSettings(JsonNode nested) {
@@ -252,10 +261,37 @@ public final class FakeContent implements ContentApi {
     }
 
     @Override
-    public Reply<Outcome<Map<String, List<String>>>> indicesWith(List<String> aliases) {
+    public Reply<Outcome<Map<String, StoredIndex>>> openIndexSettings(List<String> names) {
         return named(
-                name -> !Collections.disjoint(indices.get(name).aliases.keySet(), aliases),
-                index -> List.copyOf(index.aliases.keySet()));
+                name -> names.contains(name) && indices.get(name).isOpen,
+                index -> new StoredIndex(true, Map.copyOf(index.settings), MissingNode.getInstance()));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, JsonNode>>> usedSettings(String index) {
+        throw new UnsupportedOperationException("test static settings on the real server");
+    }
+
+    @Override
+    public Reply<Outcome<Primaries>> awaitPrimaries(String index) {
+        return accepted(indices.containsKey(index) ? indices.get(index).primaries : Primaries.Unassigned);
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, Map<String, JsonNode>>>> visibleAliasesOf(List<String> names) {
+        return named(name -> names.contains(name) || hasAny(name, names), index -> Map.copyOf(index.aliases));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, AliasedIndex>>> indicesWith(List<String> aliases) {
+        return named(
+                name -> hasAny(name, aliases),
+                index -> new AliasedIndex(
+                        List.copyOf(index.aliases.keySet()), Set.copyOf(index.rolledOver), "", index.mappings.path("_meta")));
+    }
+
+    private boolean hasAny(String index, List<String> aliases) {
+        return !Collections.disjoint(indices.get(index).aliases.keySet(), aliases);
     }
 
     private <T> Reply<Outcome<Map<String, T>>> named(Predicate<String> wanted, Function<Index, T> part) {
@@ -281,8 +317,8 @@ public final class FakeContent implements ContentApi {
         }
         Index index = new Index();
         index.set("index.number_of_shards", "1");
-        index.settings.putAll(indexSettings(body.path("settings")));
-        merge(index.mappings, body.path("mappings"));
+        set(index.settings, indexSettings(body.path("settings")));
+        index.mappings.setAll(body.withObjectProperty("mappings"));
         body.path("aliases")
                 .properties()
                 .forEach(alias -> index.aliases.put(
@@ -300,47 +336,32 @@ public final class FakeContent implements ContentApi {
                         .anyMatch(other -> other.path("is_write_index").asBoolean());
     }
 
-    /** A parameter that has its default is not stored. */
-    private static void merge(ObjectNode stored, JsonNode mappings) {
-        for (Map.Entry<String, JsonNode> part : mappings.properties()) {
-            if (part.getKey().equals("properties")) {
-                part.getValue()
-                        .properties()
-                        .forEach(field -> merge(
-                                stored.withObjectProperty("properties").withObjectProperty(field.getKey()),
-                                field.getValue()));
-            } else if (!part.getKey().equals("index") || !part.getValue().asBoolean()) {
-                stored.set(part.getKey(), part.getValue().deepCopy());
-            }
-        }
-    }
-
     @Override
     public Reply<Outcome<Done>> putIndexSettings(String index, Map<String, JsonNode> settings) {
-        if (settings.containsKey("index.codec")) {
-            return refused("Can't update non dynamic settings [[index.codec]] for open indices [[" + index
-                    + "]] unless the `reopen` query parameter is set to true. Alternatively, close the indices");
-        }
+        
         return change(index, found -> set(found.settings, settings), "settings of " + index + " " + settings);
     }
 
     @Override
     public Reply<Outcome<Done>> putMappings(String index, ObjectNode mappings) {
-        if (indices.containsKey(index)
-                && !indices.get(index).mappings.findValues("analyzer").equals(mappings.findValues("analyzer"))) {
-            return refused("Mapper for [name] conflicts with existing mapper: Cannot update parameter [analyzer]");
-        }
-        return change(index, found -> merge(found.mappings, mappings), "mappings of " + index);
+        throw new UnsupportedOperationException("test changes of mappings on the real server");
     }
 
     @Override
-    public Reply<Outcome<Done>> putAlias(String index, String alias, ObjectNode body) {
-        return isSecondWriteIndex(index, alias, body)
-                ? refused("alias [" + alias + "] has more than one write index")
-                : change(
-                        index,
-                        found -> found.aliases.put(alias, storeAlias(body.deepCopy())),
-                        "alias " + alias + " of " + index);
+    public Reply<Outcome<Done>> changeAlias(String alias, Map<String, ObjectNode> options, List<String> leaving) {
+        if (!indices.keySet().containsAll(options.keySet()) || !indices.keySet().containsAll(leaving)) {
+            return refused("no such index");
+        }
+        Map<String, JsonNode> after = new TreeMap<>();
+        indices.forEach((name, index) -> after.compute(name, (same, none) -> index.aliases.get(alias)));
+        leaving.forEach(after::remove);
+        options.forEach((name, body) -> after.put(name, storeAlias(body.deepCopy())));
+        if (after.values().stream().filter(body -> body.path("is_write_index").asBoolean()).count() > 1) {
+            return refused("alias [" + alias + "] has more than one write index");
+        }
+        indices.forEach((name, index) -> index.aliases.compute(alias, (same, before) -> after.get(name)));
+        return done("alias " + alias + " of " + String.join(", ", options.keySet())
+                + (leaving.isEmpty() ? "" : " from " + String.join(", ", leaving)));
     }
 
     private Reply<Outcome<Done>> change(String index, Consumer<Index> change, String what) {

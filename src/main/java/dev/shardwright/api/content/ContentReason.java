@@ -60,7 +60,7 @@ public enum ContentReason implements ExplainedReason {
             AtOnce,
             "False",
             "a static setting or the mapping of a field differs from the index. The operator never replaces or closes an index",
-            "revert the change, or declare an index with another name and reindex into it"),
+            "revert the change, or [move to a new index](cluster-content.md#from-one-index-to-the-next)"),
     PrivilegeMissing(
             AtOnce,
             "False",
@@ -71,11 +71,22 @@ public enum ContentReason implements ExplainedReason {
             "warning",
             "the user of `spec.external` cannot manage all indices, and the spec does not say which ones use the policy",
             "make sure that the user has the index privilege `manage` for these indices"),
+    NotInEffect(
+            AtOnce,
+            "False",
+            "Elasticsearch has accepted a change, and still shows another value. The change is not sent again",
+            "declare the value in the message, or remove it from the spec"),
+    NoWriteIndex(
+            Never,
+            "warning",
+            "an alias has several indices and no write index, so writes to it fail",
+            "set `is_write_index` to true on one index, or to false if the alias is only for searches"),
     DeletesIndices(
             Never,
             "warning",
             "an ILM policy has a delete phase, which does not check that a snapshot has the documents",
-            "add the action `wait_for_snapshot`, or delete with an [IndexLifecycle](index-lifecycle.md)"),
+            "delete with an [IndexLifecycle](index-lifecycle.md). The action `wait_for_snapshot` needs an SLM policy, which you"
+                    + " must create yourself: a SnapshotSchedule is none"),
     IndexGone(
             Never,
             "warning",

@@ -16,10 +16,10 @@ import java.util.Optional;
  */
 public interface ContentApi {
     /**
-     * All objects of a kind by name, without the dates that a server adds; empty if the server does not offer this
+     * The objects with these names, and perhaps others, without the dates that a server adds; empty if the server does not offer this
      * kind. A lifecycle policy is the content of its field {@code policy}.
      */
-    Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind);
+    Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind, List<String> names);
 
     /**
      * Creates or replaces an object.
@@ -42,13 +42,34 @@ public interface ContentApi {
     /** Those of these indices that exist, also if they are closed or the user has no privilege for them. */
     Reply<Outcome<Map<String, StoredIndex>>> indices(List<String> names);
 
+    /**
+     * The same without mappings, which is cheap. It leaves out closed indices and those for which the user has no privilege.
+     * Refused if the metadata of one is blocked.
+     */
+    Reply<Outcome<Map<String, StoredIndex>>> openIndexSettings(List<String> names);
+
+    /** The settings that an index uses, with the defaults, by flat key. */
+    Reply<Outcome<Map<String, JsonNode>>> usedSettings(String index);
+
+    /** Waits for a moment for the primary shards of an index. */
+    Reply<Outcome<Primaries>> awaitPrimaries(String index);
+
     /** The definitions of the aliases of these indices, by index and alias. The indices must exist. */
     Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliasesOf(List<String> indices);
 
-    /** The indices that have one of these aliases, each with all of its aliases. */
-    Reply<Outcome<Map<String, List<String>>>> indicesWith(List<String> aliases);
+    /**
+     * The same for the indices that have one of these names or aliases. It leaves out those for which the user has no
+     * privilege. Refused if the metadata of one is blocked.
+     */
+    Reply<Outcome<Map<String, Map<String, JsonNode>>>> visibleAliasesOf(List<String> names);
 
-    /** For each name of an index that was deleted, the UUID of the last one. A cluster remembers 500 deletions. */
+    /** All indices that have one of these aliases. A node serializes their mappings for it. */
+    Reply<Outcome<Map<String, AliasedIndex>>> indicesWith(List<String> aliases);
+
+    /**
+     * For each name of an index that was deleted, the UUID of the last one. A cluster remembers 500 deletions. A node
+     * serializes all mappings for it.
+     */
     Reply<Outcome<Map<String, String>>> deletedIndices();
 
     /** Creates an index, and does not wait for its shards. Refused if it exists. */
@@ -60,6 +81,11 @@ public interface ContentApi {
     /** Adds to the mappings of an index. */
     Reply<Outcome<Done>> putMappings(String index, ObjectNode mappings);
 
-    /** Adds an alias to an index, or replaces its definition there. */
-    Reply<Outcome<Done>> putAlias(String index, String alias, ObjectNode body);
+    /**
+     * Changes an alias on several indices at the same moment, or on none.
+     *
+     * @param options by the indices that get the alias. They replace the stored ones
+     * @param leaving the indices that lose it
+     */
+    Reply<Outcome<Done>> changeAlias(String alias, Map<String, ObjectNode> options, List<String> leaving);
 }

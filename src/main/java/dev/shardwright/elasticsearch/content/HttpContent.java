@@ -1,19 +1,22 @@
 package dev.shardwright.elasticsearch.content;
 
+import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.require;
 import static dev.shardwright.elasticsearch.http.ExactNameClient.encoded;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.definition.Definition;
-import dev.shardwright.elasticsearch.definition.HttpDefinitions;
+import dev.shardwright.elasticsearch.definition.NamedDefinitions;
 import dev.shardwright.elasticsearch.definition.PolicyWriter;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +32,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     private static final String STATE = "/_cluster/state/metadata";
 
     private static final String FILTER = "?master_timeout=3s&filter_path=metadata.cluster_uuid,";
+    private static final String SETTINGS = "/_settings?master_timeout=3s&flat_settings=true";
     private static final String ANY = "&ignore_unavailable=true&expand_wildcards=all";
 
     private static String path(ContentKind kind) {
@@ -43,13 +47,13 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     }
 
     @Override
-    public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind) {
-        HttpDefinitions definitions = new HttpDefinitions(client);
+    public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind, List<String> names) {
+        NamedDefinitions definitions = new NamedDefinitions(client);
         return switch (kind) {
-            case LifecyclePolicy -> definitions.definitions(Definition.Kind.LifecyclePolicy);
-            case Pipeline -> definitions.definitions(Definition.Kind.Pipeline);
-            case ComponentTemplate -> definitions.definitions(Definition.Kind.ComponentTemplate);
-            case IndexTemplate -> definitions.definitions(Definition.Kind.IndexTemplate);
+            case LifecyclePolicy -> definitions.read(Definition.Kind.LifecyclePolicy, names);
+            case Pipeline -> definitions.read(Definition.Kind.Pipeline, names);
+            case ComponentTemplate -> definitions.read(Definition.Kind.ComponentTemplate, names);
+            case IndexTemplate -> definitions.read(Definition.Kind.IndexTemplate, names);
             case Role, RoleMapping ->
                 client.ask(Request.get(path(kind), ObjectNode.class, answer -> Optional.of(ContentJson.objects(answer)))
                         .accepting(error -> error.isNoSuchRequest() ? Optional.of(Optional.empty()) : Optional.empty())
@@ -80,14 +84,14 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     @Override
     public Reply<Outcome<Done>> deleteObject(ContentKind kind, String name) {
         Request<Done> request = Request.delete(path(kind) + "/" + encoded(name), ObjectNode.class, ContentJson::deleted)
-                .accepting(error -> error.status() == 404 ? Optional.of(new Done()) : Optional.empty());
+                .accepting(error -> NamedDefinitions.isNoSuchObject(error) ? Optional.of(new Done()) : Optional.empty());
         return client.askRefusable(Kind.SLOW, request, name);
     }
 
     @Override
     public Reply<Outcome<StoredSettings>> clusterSettings() {
         return client.ask(
-                Request.get("/_cluster/settings?master_timeout=3s&flat_settings=true", StoredSettings.class, all -> all)
+                Request.get("/_cluster/settings?master_timeout=3s&flat_settings=true", ContentJson.ClusterSettings.class, ContentJson.ClusterSettings::stored)
                         .refusable());
     }
 
@@ -104,7 +108,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
 
     @Override
     public Reply<Outcome<Map<String, StoredIndex>>> indices(List<String> names) {
-        String fields = "metadata.indices.*.state,metadata.indices.*.settings,metadata.indices.*.mappings";
+        String fields = ofIndices("state", "settings", "routing_num_shards", "mappings");
         return inParts(
                 names,
                 part -> Request.get(
@@ -113,20 +117,71 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
                         state -> state.named(part)));
     }
 
-    @Override
-    public Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliasesOf(List<String> indices) {
-        return inParts(
-                indices,
-                part -> Request.getMap(
-                        "/" + encoded(part) + "/_alias", ContentJson.Aliases.class, ContentJson.Aliases::byIndex));
+    private static String ofIndices(String... fields) {
+        return Stream.of(fields).map(field -> "metadata.indices.*." + field).collect(Collectors.joining(","));
     }
 
     @Override
-    public Reply<Outcome<Map<String, List<String>>>> indicesWith(List<String> aliases) {
+    public Reply<Outcome<Map<String, StoredIndex>>> openIndexSettings(List<String> names) {
+        return inParts(
+                names,
+                part -> Request.getMap(
+                        "/" + encoded(part) + SETTINGS + ANY,
+                        ContentJson.Settings.class,
+                        answer -> ContentJson.Settings.ofOpen(answer, part)));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, JsonNode>>> usedSettings(String index) {
+        Request<Map<String, JsonNode>> request = Request.getMap(
+                "/" + encoded(index) + SETTINGS + "&include_defaults=true", ContentJson.Settings.class, answer -> {
+                    require(answer.containsKey(index), "the index is missing");
+                    return answer.get(index).used();
+                });
+        return client.askRefusable(Kind.TABLE, request, index);
+    }
+
+    /** The answer has the status 408 if the shards are still starting. */
+    @Override
+    public Reply<Outcome<Primaries>> awaitPrimaries(String index) {
+        String path = "/_cluster/health/" + encoded(index) + "?level=indices&master_timeout=3s&timeout=2s";
+        Function<String, Request<Primaries>> health = wait -> Request.get(
+                        path + wait, ContentJson.Health.class, answer -> answer.of(index))
+                .accepting(error -> error.status() == 408 ? Optional.of(Primaries.Starting) : Optional.empty());
+        return Outcome.then(
+                client.askRefusable(Kind.SLOW, health.apply(""), index),
+                now -> now == Primaries.Starting
+                        ? client.askRefusable(Kind.SLOW, health.apply("&wait_for_no_initializing_shards=true"), index)
+                        : Reply.answer(new Outcome.Accepted<>(now)));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliasesOf(List<String> indices) {
+        return aliases(indices, "");
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, Map<String, JsonNode>>>> visibleAliasesOf(List<String> names) {
+        return aliases(names, "?ignore_unavailable=true&expand_wildcards=all");
+    }
+
+    private Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliases(List<String> names, String parameters) {
+        return inParts(
+                names,
+                part -> Request.getMap(
+                        "/" + encoded(part) + "/_alias" + parameters,
+                        ContentJson.Aliases.class,
+                        ContentJson.Aliases::byIndex));
+    }
+
+    @Override
+    public Reply<Outcome<Map<String, AliasedIndex>>> indicesWith(List<String> aliases) {
+        String fields =
+                ofIndices("aliases", "rollover_info", "settings.index.lifecycle.rollover_alias", "mappings.*._meta");
         return inParts(
                 aliases,
                 part -> Request.get(
-                        STATE + "/" + encoded(part) + FILTER + "metadata.indices.*.aliases" + ANY,
+                        STATE + "/" + encoded(part) + FILTER + fields + ANY,
                         ContentJson.AliasNames.class,
                         ContentJson.AliasNames::byIndex));
     }
@@ -168,11 +223,19 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
                 Kind.SLOW, Request.put("/" + encoded(index) + "/_mapping" + PATIENT, mappings), index);
     }
 
-    /** In this request, the fields index and alias of a body would replace those in the path. */
+    /** The request for a single alias does not know is_hidden. Here, the options could name other indices and aliases. */
     @Override
-    public Reply<Outcome<Done>> putAlias(String index, String alias, ObjectNode body) {
-        String path = "/" + encoded(index) + "/_alias/" + encoded(alias) + PATIENT;
+    public Reply<Outcome<Done>> changeAlias(String alias, Map<String, ObjectNode> options, List<String> leaving) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode actions = body.putArray("actions");
+        leaving.forEach(
+                index -> actions.addObject().putObject("remove").put("index", index).put("alias", alias));
+        options.forEach((index, some) -> actions.addObject()
+                .set("add", some.deepCopy().remove(List.of("indices", "aliases")).put("index", index).put("alias", alias)));
+        String[] names = Stream.of(List.of(alias), options.keySet(), leaving)
+                .flatMap(Collection::stream)
+                .toArray(String[]::new);
         return client.askRefusable(
-                Kind.SLOW, Request.put(path, body.deepCopy().remove(List.of("index", "alias"))), index, alias);
+                Kind.SLOW, Request.post("/_aliases" + PATIENT, body.toString(), ObjectNode.class, ContentJson::acknowledged), names);
     }
 }

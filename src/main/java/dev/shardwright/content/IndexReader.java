@@ -1,0 +1,108 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.content.ContentRecord.Entry;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.AliasedIndex;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.StoredIndex;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the declared indices and their aliases. The cluster state leaves out no index, but a node serializes the mappings of
+ * each index in it. So the check for drift asks the index APIs where it can, and the cluster state for all that they
+ * leave out: they do that without a word for an index for which the user has no privilege.
+ */
+record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, ContentRecord record) {
+
+    Observed.Indices read() {
+        List<String> aliases = declared.keySet().stream().flatMap(this::aliasesOf).distinct().toList();
+        Map<String, StoredIndex> existing = existing(!aliases.isEmpty());
+        List<String> undecided = declared.keySet().stream()
+                .filter(name -> !existing.containsKey(name) && IndexRule.isUndecided(declared.get(name), entry(name)))
+                .toList();
+        List<String> accessible = declared.keySet().stream()
+                .filter(name -> existing.containsKey(name) && existing.get(name).isAccessible())
+                .filter(name -> aliasesOf(name).findAny().isPresent())
+                .toList();
+
+        Map<String, Map<String, JsonNode>> options = new TreeMap<>();
+        boolean isComplete = aliases.isEmpty() || readOptions(accessible, aliases, options);
+        Set<String> open = new TreeSet<>(isComplete ? List.of() : aliases);
+        undecided.stream().flatMap(this::aliasesOf).forEach(open::add);
+        for (String name : accessible) {
+            aliasesOf(name)
+                    .filter(alias -> !AliasRule.hasHad(entry(name), alias)
+                            || options.values().stream().noneMatch(some -> some.containsKey(alias)))
+                    .forEach(open::add);
+        }
+        Map<String, AliasedIndex> aliased = byName(List.copyOf(open), ContentApi::indicesWith);
+        aliased.forEach((name, index) -> options.computeIfAbsent(name, unread -> withUnknownOptions(index)));
+        return new Observed.Indices(
+                existing, options, aliased, undecided.isEmpty() ? Map.of() : require(ContentApi::deletedIndices));
+    }
+
+    /** @param hasSpareRequest whether the settings of some indices may need a request of their own */
+    private Map<String, StoredIndex> existing(boolean hasSpareRequest) {
+        List<String> plain = declared.keySet().stream()
+                .filter(name -> IndexRule.needsOnlySettings(declared.get(name), entry(name)))
+                .toList();
+        Map<String, StoredIndex> existing = new TreeMap<>();
+        if (!plain.isEmpty() && (hasSpareRequest || plain.size() == declared.size())) {
+            existing.putAll(unlessRefused(api -> api.openIndexSettings(plain)).orElse(Map.of()));
+        }
+        List<String> rest = declared.keySet().stream()
+                .filter(name -> !existing.containsKey(name))
+                .toList();
+        existing.putAll(byName(rest, ContentApi::indices));
+        return existing;
+    }
+
+    /** Returns false if it has only the options of the declared indices. One blocked index makes the request fail. */
+    private boolean readOptions(List<String> indices, List<String> aliases, Map<String, Map<String, JsonNode>> options) {
+        List<String> names = Stream.concat(indices.stream(), aliases.stream()).toList();
+        Optional<Map<String, Map<String, JsonNode>>> all = unlessRefused(api -> api.visibleAliasesOf(names))
+                .filter(found -> found.keySet().containsAll(indices));
+        options.putAll(all.orElseGet(() -> byName(indices, ContentApi::aliasesOf)));
+        return all.isPresent();
+    }
+
+    private static Map<String, JsonNode> withUnknownOptions(AliasedIndex index) {
+        return index.aliases().stream().collect(Collectors.toMap(alias -> alias, alias -> NullNode.getInstance()));
+    }
+
+    private Stream<String> aliasesOf(String index) {
+        return declared.get(index).path("aliases").propertyStream().map(Map.Entry::getKey);
+    }
+
+    private Entry entry(String index) {
+        return record.entry(Section.Indices.named(index)).orElse(Entry.INTENDED);
+    }
+
+    private <T> Optional<T> unlessRefused(Function<ContentApi, Reply<Outcome<T>>> request) {
+        return cluster.ask(api -> request.apply(api.contentApi())) instanceof Outcome.Accepted<T>(var value)
+                ? Optional.of(value)
+                : Optional.empty();
+    }
+
+    private <T> Map<String, T> byName(
+            List<String> names, BiFunction<ContentApi, List<String>, Reply<Outcome<Map<String, T>>>> request) {
+        return names.isEmpty() ? Map.of() : require(api -> request.apply(api, names));
+    }
+
+    private <T> T require(Function<ContentApi, Reply<Outcome<T>>> request) {
+        return cluster.require(api -> request.apply(api.contentApi()));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.shardwright.elasticsearch.definition;
+
+import static dev.shardwright.elasticsearch.http.ExactNameClient.encoded;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.RawError;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
+import dev.shardwright.elasticsearch.http.Limits.Kind;
+import dev.shardwright.elasticsearch.http.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads some pipelines, templates or policies in one request. The official image and Fleet have hundreds of their own, which a
+ * node would serialize for a list of all.
+ */
+public record NamedDefinitions(ExactNameClient client) {
+    /** Servers accept lines of 4,096 characters, including the rest of the address. */
+    private static final int LONGEST_LIST = 3000;
+
+    /** Those with these names, and perhaps others; empty if the server does not offer this kind. */
+    public Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, List<String> names) {
+        String list = encoded(names);
+        String pattern = encoded(NamePattern.of(names));
+        return switch (kind) {
+            case Pipeline ->
+                read(kind, "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : pattern), "read_pipeline");
+            case IndexTemplate -> read(kind, "/_index_template/" + pattern, "manage_index_templates");
+            case ComponentTemplate -> read(kind, "/_component_template/" + pattern, "manage_index_templates");
+            // This API takes no pattern, and refuses a list if one policy is missing.
+            case LifecyclePolicy ->
+                read(kind, "/_ilm/policy" + (names.size() == 1 ? "/" + list : "") + "?filter_path=*.policy", "read_ilm");
+            default -> throw new IllegalArgumentException(kind + " is not read by names");
+        };
+    }
+
+    private Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, String path, String privilege) {
+        Request<Optional<Map<String, JsonNode>>> request = Request.get(
+                        path, ObjectNode.class, answer -> Optional.of(DefinitionJson.all(kind, answer)))
+                .accepting(error -> {
+                    if (HttpDefinitions.isNotOffered(error)) {
+                        return Optional.of(Optional.empty());
+                    }
+                    return isNoSuchObject(error) ? Optional.of(Optional.of(Map.of())) : Optional.empty();
+                });
+        return HttpDefinitions.needing(
+                privilege, "read " + kind + "/*", client.ask(request.as(Kind.TABLE).refusable()));
+    }
+
+    /** Whether an error says that the named object does not exist, and not that something else is missing. */
+    public static boolean isNoSuchObject(RawError error) {
+        return error.status() == 404
+                && (error.isOf("resource_not_found_exception")
+                        || error.isOf("index_template_missing_exception")
+                        || error.json().isMissingNode());
+    }
+}
