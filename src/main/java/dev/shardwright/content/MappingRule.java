@@ -41,9 +41,8 @@ final class MappingRule {
         boolean wasAccepted = !answer.isEmpty() && answer.equals(EarlierMappingDigest.of(declared, stored));
         MappingRule rule = new MappingRule(changes, wasAccepted);
         Optional<String> conflict = rule.compareFields(new Fields(declared), new Fields(stored));
-        JsonNode source = declared.at("/_source/enabled");
-        if (!source.isMissingNode() && source.asBoolean(true) != stored.at("/_source/enabled").asBoolean(true)) {
-            conflict = Optional.of("_source.enabled cannot change");
+        if (declared.at("/_source/enabled").asBoolean(false) && !stored.at("/_source/enabled").asBoolean(true)) {
+            conflict = Optional.of("_source.enabled cannot become true again");
         }
         if (conflict.isPresent()) {
             changes.needsNewIndex(conflict.get());

@@ -161,6 +161,7 @@ public final class FakeContent implements ContentApi {
     }
 
     private static JsonNode storeAlias(JsonNode alias) {
+        ((ObjectNode) alias).properties().removeIf(option -> option.getValue().isNull());
         Optional.ofNullable(((ObjectNode) alias).remove("routing")).ifPresent(routing -> ((ObjectNode) alias)
                 .put("index_routing", routing.asText())
                 .put("search_routing", routing.asText()));
@@ -229,7 +230,7 @@ public final class FakeContent implements ContentApi {
                                 : value.isNull() ? value : TextNode.valueOf(value.asText());
     }
 
-    private static Map<String, JsonNode> indexSettings(JsonNode nested) {
+    public static Map<String, JsonNode> indexSettings(JsonNode nested) {
         Map<String, JsonNode> flat = new TreeMap<>();
         flatten("", nested, flat);
         return flat;

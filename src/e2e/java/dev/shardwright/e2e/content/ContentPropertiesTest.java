@@ -1,0 +1,45 @@
+package dev.shardwright.e2e.content;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.shardwright.content.generated.GeneratedSteps;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.TestNamespaces;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The workflow of a ClusterContent runs in this JVM against one real node of each major version. The properties
+ * {@code content.steps} and {@code content.seed} make the run longer, or repeat the story of a failure.
+ */
+@EndToEnd
+@Order(EndToEnd.LONG + 9)
+@DisplayName("The rules of a ClusterContent")
+class ContentPropertiesTest {
+    private static final long SEED = Long.getLong("content.seed", 1);
+    private static final int STEPS = Integer.getInteger("content.steps", 125);
+
+    @ParameterizedTest(name = "on Elasticsearch {0}: known inputs, and generated steps")
+    @ValueSource(ints = {7, 8, 9})
+    void holdOnTheRealServer(int major, TestNamespaces namespaces, Operator operator) throws IOException {
+        ClusterManifest manifest = RealServer.manifest(major);
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("properties-" + major);
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
+        namespace.apply(manifest.put("/paused", "true"));
+        try (RealServer server = RealServer.of(cluster)) {
+            assertAll(new KnownInputs(server).all());
+            Map<String, Integer> results = new GeneratedSteps(server).run(SEED, STEPS);
+            Console.print("  %d steps from the seed %d on Elasticsearch %d: %s".formatted(STEPS, SEED, major, results));
+        }
+    }
+}

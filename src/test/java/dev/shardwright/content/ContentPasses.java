@@ -1,0 +1,187 @@
+package dev.shardwright.content;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ClusterContentSpec;
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.LinkState;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.BaseUrl;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.target.Trust;
+import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.simulation.VirtualClock;
+import dev.shardwright.workflow.StoppedException;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A ClusterContent whose workflow runs one pass at a time against any cluster, without Kubernetes. Its record stays in
+ * memory, which saves two changes of the cluster state in each pass.
+ */
+public final class ContentPasses extends SimulatedResource<ClusterContent, ClusterContentStatus>
+        implements ContentReferences {
+    private static final LinkState FOUND = new LinkState.Usable(new ClusterEndpoint(
+            "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public())));
+
+    /** A move waits for the shards of a new index, and a null can remove what a template has given to it. */
+    private static final int MOST_PASSES = 4;
+
+    /** The records of the cluster, by name. */
+    public final Map<String, String> records;
+
+    /** The methods of the requests about content in the last pass. */
+    public final List<String> requests = new ArrayList<>();
+
+    private final DataApi cluster;
+    private final ContentApi content;
+    private final List<String> writes = new ArrayList<>();
+
+    public ContentPasses(String name, DataApi cluster, ContentApi content, Map<String, String> records) {
+        super(new SimulatedOperator(new VirtualClock(), 0), new ClusterContent());
+        this.cluster = cluster;
+        this.content = content;
+        this.records = records;
+        storesJson = false;
+        resource.setMetadata(new ObjectMetaBuilder()
+                .withNamespace("ns")
+                .withName(name)
+                .withUid(name)
+                .withGeneration(0L)
+                .withCreationTimestamp(Timestamps.text(instant()))
+                .build());
+    }
+
+    public ContentPasses edit(ObjectNode spec) {
+        ObjectNode complete = spec.deepCopy();
+        complete.putObject("clusterRef").put("name", "es");
+        resource.setSpec(Serialization.unmarshal(complete.toString(), ClusterContentSpec.class));
+        resource.getMetadata().setGeneration(resource.getMetadata().getGeneration() + 1);
+        return this;
+    }
+
+    /** Returns the changes that the cluster has accepted, and the writes of records, statuses and events. */
+    public List<String> pass() {
+        writes.clear();
+        requests.clear();
+        DataApi connection = proxy(DataApi.class, this::aboutData);
+        run(run -> new ContentWorkflow(run, this, new TargetClusters(where -> connection)));
+        return List.copyOf(writes);
+    }
+
+    /** Runs passes until no change is open, and returns their writes. */
+    public List<String> settle() {
+        List<String> all = new ArrayList<>(pass());
+        for (int passes = 1; passes < MOST_PASSES && !status().changes().isEmpty(); passes++) {
+            all.addAll(pass());
+        }
+        return all;
+    }
+
+    public ClusterContentStatus status() {
+        return resource.getStatus();
+    }
+
+    public Condition ready() {
+        return Conditions.find(resource, "Ready").orElseThrow();
+    }
+
+    private Object aboutData(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+        return switch (method.getName()) {
+            case "contentApi" -> proxy(ContentApi.class, this::aboutContent);
+            case "marks" -> Reply.answer(new Outcome.Accepted<>(Map.copyOf(records)));
+            case "putMark" -> record((String) arguments[0], (String) arguments[1]);
+            default -> method.invoke(cluster, arguments);
+        };
+    }
+
+    private Object aboutContent(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+        if (method.getName().equals("deleteObject") && arguments[1].toString().startsWith(SpecRule.OWN_TEMPLATES)) {
+            return record(arguments[1].toString().substring(SpecRule.OWN_TEMPLATES.length()), null);
+        }
+        requests.add(method.getName());
+        Object reply = method.invoke(content, arguments);
+        if (reply.equals(Reply.answer(new Outcome.Accepted<>(new Done())))) {
+            writes.add(method.getName() + " " + Arrays.toString(arguments));
+        }
+        return reply;
+    }
+
+    private Object record(String name, String text) {
+        writes.add("record " + text);
+        records.compute(name, (same, before) -> text);
+        return Reply.answer(new Outcome.Accepted<>(new Done()));
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @Override
+    protected void afterWrite(ClusterContent before) {
+        writes.add("status " + ready().getReason());
+    }
+
+    /** Ends the pass. */
+    @Override
+    public void sleep(Duration time) {
+        throw new StoppedException();
+    }
+
+    @Override
+    public LinkState cluster(ClusterContent unused) {
+        return FOUND;
+    }
+
+    @Override
+    public boolean isClusterGone(ClusterContent unused) {
+        return false;
+    }
+
+    @Override
+    public String kubernetes() {
+        return "here";
+    }
+
+    @Override
+    public boolean hasSibling(ClusterContent unused, String name) {
+        return true;
+    }
+
+    @Override
+    public Optional<RestoreRule.Wait> restore(ClusterContent unused) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<String> fileRoles(ClusterContent unused) {
+        return Set.of();
+    }
+
+    @Override
+    public void report(ClusterContent unused, ContentReason reason, String message) {
+        writes.add("event " + reason);
+    }
+}
