@@ -19,6 +19,7 @@ final class Bench {
             "zones",
             "shards",
             "content",
+            "watching",
             "takeover",
             "mass-50",
             "mass-100",
@@ -80,6 +81,7 @@ final class Bench {
             case "passes" -> new PassesSection();
             case "shards" -> new ShardsSection();
             case "start" -> new StartSection();
+            case "watching" -> new WatchingSection();
             case "takeover" -> new TakeoverSection();
             default ->
                 MassSection.clusters(name)

@@ -30,6 +30,12 @@ enum BenchSetting {
     SIMULATED("bench.simulated", 50),
     /** Index templates, and users, in the section content. */
     CONTENT("bench.content", 500),
+    /** Indices in the section watching. */
+    WIDE_INDICES("bench.indices", 300),
+    /** Fields of each of them. */
+    FIELDS("bench.fields", 3000),
+    /** MiB of memory of each node that holds them. */
+    NODE_MEMORY("bench.node-memory", 3072),
     /** Starts of the operator. */
     STARTS("bench.starts", 5),
     /** Leader changes. Their duration varies, because the waiting replica reads the lease only periodically. */

@@ -1,5 +1,6 @@
 package dev.shardwright.bench;
 
+import dev.shardwright.e2e.harness.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,6 +39,13 @@ record OperatorEndpoint(String host, int port) {
                 .flatMap(text -> RECONCILES.matcher(text).results())
                 .mapToLong(match -> (long) Double.parseDouble(match.group(1)))
                 .sum();
+    }
+
+    /** Reads the metrics of Elasticsearch, as Prometheus does. Fails unless they have a node of this namespace. */
+    void scrape(String namespace) {
+        Waiting.until("the metrics of the nodes", Duration.ofMinutes(1), () -> "", () -> get("/metrics").stream()
+                .flatMap(String::lines)
+                .anyMatch(line -> line.startsWith("elasticsearch_indices_docs{") && line.contains(namespace)));
     }
 
     /** The heap after the last full collection, in bytes. */

@@ -1,0 +1,75 @@
+package dev.shardwright.bench;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Elastic;
+import java.time.LocalDate;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+
+/** Empty daily indices with large mappings and one replica, and a small index for searches. */
+record WideIndices(int count, int fields) {
+    static final String PATTERN = "wide-*";
+    static final String SEARCHED = "searched";
+
+    private static final int FIELDS_IN_OBJECT = 100;
+
+    /** The master creates the indices that wait for it with one change of the cluster state. */
+    private static final int AT_ONCE = 10;
+
+    private static final LocalDate FIRST_DAY = LocalDate.of(2020, 1, 1);
+
+    void create(Cluster cluster) {
+        Console.print("  creating %d indices".formatted(count));
+        try (Elastic elastic = cluster.elastic()) {
+            // With the defaults, a node starts two to four shards for each change of the cluster state.
+            elastic.send("PUT", "/_cluster/settings", """
+                    {"persistent": {"cluster.routing.allocation.node_concurrent_recoveries": 50,
+                     "cluster.routing.allocation.node_initial_primaries_recoveries": 50,
+                     "cluster.routing.rebalance.enable": "none"}}""");
+            elastic.send("PUT", "/_index_template/wide", template());
+            elastic.send("PUT", "/" + SEARCHED, "{\"settings\": {\"auto_expand_replicas\": \"0-all\"}}");
+            elastic.index(SEARCHED, 100);
+            double seconds = FastWaiting.seconds(() -> {
+                createAll(cluster);
+                elastic.awaitGreen(cluster.pods().size(), Cluster.FORMATION);
+            });
+            Console.print("  created in %.0f s".formatted(seconds));
+        }
+    }
+
+    private void createAll(Cluster cluster) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            IntStream.range(0, AT_ONCE)
+                    .mapToObj(first -> CompletableFuture.runAsync(() -> createFrom(first, cluster), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    /** Waits neither for the other nodes nor for the shards. */
+    private void createFrom(int first, Cluster cluster) {
+        try (Elastic elastic = cluster.elastic()) {
+            for (int day = first; day < count; day += AT_ONCE) {
+                String name = "wide-" + FIRST_DAY.plusDays(day).toString().replace('-', '.');
+                elastic.send("PUT", "/" + name + "?wait_for_active_shards=0&master_timeout=2m&timeout=0s", null);
+            }
+        }
+    }
+
+    private String template() {
+        ObjectNode template = JsonNodeFactory.instance.objectNode();
+        template.putArray("index_patterns").add(PATTERN);
+        template.withObject("/template/settings").put("mapping.total_fields.limit", 2 * fields);
+        for (int field = 0; field < fields; field++) {
+            template.withObject("/template/mappings/properties/object%d/properties/field%d"
+                            .formatted(field / FIELDS_IN_OBJECT, field))
+                    .put("type", "keyword");
+        }
+        return template.toString();
+    }
+}
