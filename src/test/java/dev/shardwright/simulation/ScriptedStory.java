@@ -47,6 +47,13 @@ enum ScriptedStory {
         d.advance(60_000);
         d.apply(spec("master: 1, data: 3, datas: 1", "update: {restartTrigger: now}"));
     }),
+    /** The user adds a node while the cluster is paused. */
+    SCALED_WHILE_PAUSED(spec("master: 1, data: 1"), d -> {
+        d.settle();
+        d.apply(spec("master: 1, data: 2", "paused: true"));
+        d.advance(60_000);
+        d.apply(spec("master: 1, data: 2"));
+    }),
     /** A node is removed and the others are restarted, and plugins need a minute for each shutdown. */
     PLUGINS_ARE_BUSY(spec("master: 1, data: 3"), d -> {
         d.world().api().offerShutdowns();
