@@ -41,13 +41,15 @@ public record KibanaConditions(
     /** Ready, Reconciling and Stalled. */
     public List<Condition> all() {
         List<StalledRule.Wait> waits = new ArrayList<>();
-        // A wait of a Kibana can have progress, so WaitRule measures its time. If it lasts, it is the problem
-        // NoProgress.
-        work().ifPresent(work -> waits.add(new StalledRule.Wait(work.reason(), work.message(), Urgency.Never)));
-        problem()
-                .or(this::longWait)
-                .ifPresent(problem ->
-                        waits.add(new StalledRule.Wait(problem.reason(), problem.message(), Urgency.AtOnce)));
+        Optional<Finding> work = work();
+        if (work.isPresent()) {
+            // A wait of a Kibana can have progress, so WaitRule measures its time. A long one is the problem NoProgress.
+            waits.add(new StalledRule.Wait(work.get().reason(), work.get().message(), Urgency.Never));
+        }
+        Optional<Finding> problem = problem().or(this::longWait);
+        if (problem.isPresent()) {
+            waits.add(new StalledRule.Wait(problem.get().reason(), problem.get().message(), Urgency.AtOnce));
+        }
         List<Condition> all = new ArrayList<>(StalledRule.with(kibana, now, List.of(ready()), waits));
         if (kibana.getSpec().paused()) {
             all.add(

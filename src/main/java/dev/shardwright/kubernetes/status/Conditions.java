@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes.status;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.kubernetes.ShortText;
@@ -51,6 +52,13 @@ public final class Conditions {
 
     public static boolean isTrue(CustomResource<?, ? extends HasConditions> resource, String type) {
         return find(resource, type).filter(c -> c.getStatus().equals("True")).isPresent();
+    }
+
+    /** Whether the stored status says that the cluster of this resource is hibernated. */
+    public static boolean saysClusterHibernated(CustomResource<?, ? extends HasConditions> resource) {
+        return find(resource, "Ready")
+                .filter(ConnectionReason.ClusterHibernated::isOf)
+                .isPresent();
     }
 
     /** The conditions of a resource; none if it has no status yet. */

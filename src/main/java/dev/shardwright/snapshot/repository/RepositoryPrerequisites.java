@@ -27,6 +27,8 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
                                 .filter(other -> refusal(other).isEmpty())
                                 .toList()));
         require(SnapshotReason.SecretMissing, missingCredentials());
+        // A cluster that is only unreachable says nothing about the repository. The first request waits for it, and
+        // Ready is Unknown, not False.
         if (references.cluster(repository) instanceof LinkState.Unusable(var reason, var message)
                 && reason != ConnectionReason.Unreachable) {
             throw new FailedException(reason, message);

@@ -31,9 +31,7 @@ record RepositoryState(boolean isReady, Reason reason, String message) {
         if (repository.getSpec().readOnly()) {
             return not(SnapshotReason.RepositoryReadOnly, name, " is read-only: use one that is not read-only");
         }
-        if (Conditions.find(repository, "Ready")
-                .filter(ConnectionReason.ClusterHibernated::isOf)
-                .isPresent()) {
+        if (Conditions.saysClusterHibernated(repository)) {
             return new RepositoryState(
                     false,
                     ConnectionReason.ClusterHibernated,

@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ClusterRef;
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.Restore;
@@ -108,9 +107,7 @@ record ScheduleView(
 
     /** Whether the stored status says that the cluster is hibernated. */
     boolean wasHibernated() {
-        return Conditions.find(schedule, ScheduleReport.READY)
-                .filter(ConnectionReason.ClusterHibernated::isOf)
-                .isPresent();
+        return Conditions.saysClusterHibernated(schedule);
     }
 
     /** The ElasticCluster of the repository, if it has one and it exists. */
