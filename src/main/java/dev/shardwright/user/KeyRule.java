@@ -74,6 +74,8 @@ final class KeyRule {
             // The application has created it with its password.
             return !key.created().isBefore(account.ownKeysSince());
         }
-        return delivered(account).contains(key.id()) && AccessRule.allows(cluster, account.namespace(), key.roles());
+        // A delivered key has roles. They are unknown until the keys with unreadable metadata on its page have ended.
+        return delivered(account).contains(key.id())
+                && (key.roles().isEmpty() || AccessRule.allows(cluster, account.namespace(), key.roles()));
     }
 }

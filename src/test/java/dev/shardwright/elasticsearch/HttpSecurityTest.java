@@ -120,6 +120,19 @@ class HttpSecurityTest {
                 .endsWith(new KeyInfo("last", "u_1", "file1", Instant.ofEpochMilli(1798346091482L), List.of("a")));
     }
 
+    /** An application chooses the metadata of its keys, and must not be able to hide those of others by its size. */
+    @Test
+    void keysWhoseMetadataCannotBeReadAreListedWithoutIt() {
+        String nested = "{\"roles\":" + "[".repeat(2000) + "]".repeat(2000) + "}";
+        server.answers(exchange -> TestServer.send(
+                exchange,
+                200,
+                page(List.of(KEY.formatted("a", exchange.getRequestURI().getQuery().contains("metadata") ? nested : "{}")))));
+        assertThat(security.keys(QUERY).asOptional().orElseThrow())
+                .singleElement()
+                .matches(key -> key.roles().isEmpty());
+    }
+
     @Test
     void theSearchForKeysIsNotAnExpensiveQueryAndLeavesOutExpiredOnes() {
         server.answers(200, "{\"count\":0}");

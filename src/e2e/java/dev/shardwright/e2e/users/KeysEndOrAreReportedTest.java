@@ -20,11 +20,18 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.elasticsearch.security.KeySearch;
+import dev.shardwright.elasticsearch.security.SecurityApi.KeyQuery;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +86,13 @@ class KeysEndOrAreReportedTest {
         WITH_KEY.forEach(name -> users.apply("ElasticUser", name, USER + "credential: ApiKey"));
         cluster = home.apply(manifest).awaitGreen();
         WITH_KEY.forEach(name -> users.await(ElasticUser.class, name, "Ready", "True", "Available", SOON));
-        users.await(ElasticUser.class, "busy", "Ready", "True", "Available", SOON);
+        // It has its Secret two minutes before it is ready, because its role is in a file.
+        Waiting.until("the Secret busy", SOON, () -> "", () -> home.client()
+                        .secrets()
+                        .inNamespace(home.name())
+                        .withName("busy")
+                        .get()
+                != null);
         busy = cluster.elasticAs(home.secret("busy", "username"), home.secret("busy", "password"));
 
         String ofBusy = createManyKeys();
@@ -88,6 +101,7 @@ class KeysEndOrAreReportedTest {
         assertThat(status(ofBusy)).isEqualTo("200");
         assertThat(events("KeysNotEnded")).isEmpty();
 
+        theSearchForTheMostUsersIsAccepted();
         inAReadOnlyClusterTheKeyIsReported();
         withoutTheSecurityIndexItIsReportedAlsoByTheNextOperator(operator);
 
@@ -107,6 +121,20 @@ class KeysEndOrAreReportedTest {
                 document.put("expiration_time", document.path("creation_time").asLong() + 1).toString();
         busy.index(".security-7", 50_000, number -> number % 2 == 0 ? valid : expired);
         return key.path("encoded").asText();
+    }
+
+    /** The request of a cluster with 500 users. It must leave out the keys of the busy one. */
+    private void theSearchForTheMostUsersIsAccepted() {
+        Map<String, Instant> unwanted = new HashMap<>(Map.of(home.secret("busy", "username"), Instant.EPOCH));
+        for (int user = 1; user < 500; user++) {
+            Instant since = Instant.ofEpochSecond(user);
+            UserNames.withPassword("shop_app" + user).forEach(name -> unwanted.put(name, since));
+        }
+        KeyQuery query = new KeyQuery(UserNames.PREFIX, Set.of("file1"), unwanted, 1500);
+        assertThat(cluster.elastic()
+                        .send("POST", "/_security/_query/api_key", KeySearch.of(query).toString())
+                        .findValuesAsText("name"))
+                .containsExactly(home.name() + "/second", home.name() + "/third");
     }
 
     private void inAReadOnlyClusterTheKeyIsReported() {

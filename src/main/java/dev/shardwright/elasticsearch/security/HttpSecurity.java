@@ -36,7 +36,7 @@ public final class HttpSecurity implements SecurityApi {
     
 
     private static final String QUERY = "/_security/_query/api_key?filter_path=count,api_keys.id,api_keys.username,"
-            + "api_keys.realm,api_keys.creation,api_keys.metadata." + MARK + ".roles";
+            + "api_keys.realm,api_keys.creation";
 
     private static final String INVALIDATE = "/_security/api_key?filter_path=error_count,error_details";
 
@@ -157,10 +157,18 @@ public final class HttpSecurity implements SecurityApi {
                 .refusable());
     }
 
+    /** Applications choose the metadata of their keys, and can make a page too large or too deep to be read. */
     @Override
     public Reply<List<KeyInfo>> keys(KeyQuery query) {
+        Reply<List<KeyInfo>> withRoles = keys(QUERY + ",api_keys.metadata." + MARK + ".roles", query);
+        return withRoles instanceof Reply.Failure<List<KeyInfo>> failure && failure.problem() == FailureKind.MALFORMED
+                ? keys(QUERY, query)
+                : withRoles;
+    }
+
+    private Reply<List<KeyInfo>> keys(String path, KeyQuery query) {
         Request<Optional<List<KeyInfo>>> request = Request.post(
-                QUERY,
+                path,
                 KeySearch.of(query).toString(),
                 Page.class,
                 page -> Optional.of(page.keys().stream().map(Key::info).toList()));

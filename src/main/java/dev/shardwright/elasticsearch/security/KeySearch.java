@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * The body of a search for API keys. It has no prefix or range of names, which search.allow_expensive_queries forbids:
  * the order of the owners does the same.
  */
-final class KeySearch {
+public final class KeySearch {
     /** Each group has two clauses, and a search may have 1024. */
     private static final int MOST_GROUPS = 200;
 
@@ -25,7 +25,7 @@ final class KeySearch {
 
     private KeySearch() {}
 
-    static ObjectNode of(KeyQuery query) {
+    public static ObjectNode of(KeyQuery query) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("size", query.size());
         ObjectNode bool = body.putObject("query").putObject("bool");
         ArrayNode filter = bool.putArray("filter");

@@ -64,7 +64,7 @@ public interface SecurityApi extends AutoCloseable {
      *
      * @param owner the name of its user
      * @param realm the name of the realm of that user
-     * @param roles those in its mark; none without a mark
+     * @param roles those in its mark; none without a mark, or if it could not be read
      */
     record KeyInfo(String id, String owner, String realm, Instant created, List<String> roles) {}
 }
