@@ -80,7 +80,7 @@ record EarlierMigration(
     /** The workflow for a Migration that has finished. It writes the marks of one that has succeeded. */
     Workflow<MigrationStatus> finished() {
         Migration migration = run.resource();
-        return new FinishedWorkflow<>(
+        Workflow<MigrationStatus> finished = new FinishedWorkflow<>(
                 run,
                 conditions -> migration.getStatus().toBuilder()
                         .observedGeneration(migration.getMetadata().getGeneration())
@@ -88,6 +88,7 @@ record EarlierMigration(
                         .build(),
                 Optional.<Runnable>of(this::markSuccess)
                         .filter(wanted -> Conditions.isTrue(migration, MigrationReport.SUCCEEDED)));
+        return new EarlierPolicies(run, clusters.target(), finished);
     }
 
     private void markSuccess() {

@@ -59,7 +59,9 @@ public final class MigrationReconciler
             references.releaseSecrets(resource);
         }
         boolean isDone =
-                isOver && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration());
+                isOver
+                && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration())
+                && !EarlierPolicies.areDue(resource);
         return reconcile(resource, context, isDone, run -> {
             MigrationWorkflow workflow = new MigrationWorkflow(run, references, clusters);
             return MigrationWorkflow.isOver(run.resource()) ? workflow.earlier().finished() : workflow;

@@ -32,6 +32,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,7 +170,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         if (spec().source().external() != null) {
             requireHotIndices(source()); // now spec.indices can still be changed
         }
-        run.annotate(Origin.annotation(migration()));
+        Map<String, String> annotations = new HashMap<>(Origin.annotation(migration()));
+        annotations.put(EarlierPolicies.CHECKED, "true");
+        run.annotate(annotations);
         next(report().started());
     }
 

@@ -1,0 +1,71 @@
+package dev.shardwright.snapshot.migration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.content.ContentKind;
+import dev.shardwright.elasticsearch.definition.Definition;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.workflow.WaitingException;
+import dev.shardwright.workflow.Workflow;
+import dev.shardwright.workflow.WorkflowRun;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Saves once more the ILM policies that an earlier version of the operator has copied into an ElasticCluster. It did not
+ * wait for its role, and ILM runs a policy with the roles that its writer had.
+ *
+ * @param finished the other work for a Migration that has finished
+ */
+record EarlierPolicies(
+        WorkflowRun<Migration, MigrationStatus> work, TargetCluster target, Workflow<MigrationStatus> finished)
+        implements Workflow<MigrationStatus> {
+    static final String CHECKED = Names.GROUP + "/policies-checked";
+
+    static boolean areDue(Migration migration) {
+        return !Labels.isTrue(migration, CHECKED)
+                && Conditions.isTrue(migration, MigrationReport.SUCCEEDED)
+                && migration.getSpec().target().clusterRef() != null
+                && !copied(migration).isEmpty();
+    }
+
+    @Override
+    public void run() {
+        finished.run();
+        if (areDue(work.resource())) {
+            save(work.resource(), target);
+            work.annotate(Map.of(CHECKED, "true"));
+        }
+    }
+
+    /** Each keeps the content that it has now, and a deleted one stays deleted. */
+    static void save(Migration migration, TargetCluster target) {
+        Map<String, JsonNode> stored = target.require(api -> api.contentApi().objects(ContentKind.LifecyclePolicy))
+                .orElse(Map.of());
+        for (String name : copied(migration)) {
+            if (stored.get(name) instanceof ObjectNode policy) {
+                target.require(api -> api.contentApi().putObject(ContentKind.LifecyclePolicy, name, policy, false));
+            }
+        }
+    }
+
+    private static List<String> copied(Migration migration) {
+        return Stream.ofNullable(migration.getStatus().definitions())
+                .flatMap(definitions -> definitions.copied().stream())
+                .flatMap(text -> Definition.parse(text).stream())
+                .filter(definition -> definition.kind() == Definition.Kind.LifecyclePolicy)
+                .map(Definition::name)
+                .toList();
+    }
+
+    @Override
+    public MigrationStatus waiting(WaitingException why) {
+        return finished.waiting(why);
+    }
+}
