@@ -150,7 +150,7 @@ final class KeySweep {
     }
 
     private void open(Instant since) {
-        if (openSince.isEmpty()) {
+        if (openSince.isEmpty() || since.isBefore(openSince.get())) {
             openSince = Optional.of(since);
         }
     }

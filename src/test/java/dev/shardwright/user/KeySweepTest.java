@@ -7,6 +7,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.kubernetes.UserNames;
+import dev.shardwright.kubernetes.errors.Unreadable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,7 @@ class KeySweepTest {
     @ParameterizedTest
     @ValueSource(strings = {"keys", "invalidate"})
     void aKeyThatDoesNotEndIsReportedAlthoughItsUserIsGone(String request) {
+        world.ready("data/other", KEY);
         Authentication key = world.ready(APP, KEY);
         world.security.refused.add(request);
 
@@ -195,6 +197,21 @@ class KeySweepTest {
         world.restartOperator();
         world.pass(TWO_MINUTES);
         assertThat(world.objects.events).isEmpty();
+    }
+
+    @Test
+    void aDeletedUserOfAClusterThatCannotBeReadIsReported() {
+        world.ready("data/other", KEY);
+        Authentication key = world.ready(APP, KEY);
+        Unreadable.mark(world.objects.cluster.orElseThrow(), List.of("spec.auth.grants"));
+        world.pass(MINUTE);
+        assertThat(world.objects.events).isEmpty();
+
+        world.delete(APP);
+        world.pass(MINUTE);
+        assertThat(world.objects.events).singleElement().asString().contains("cannot read the ElasticCluster");
+        world.grants("[]");
+        assertEndsAfterTheRefusal(key);
     }
 
     @Test
