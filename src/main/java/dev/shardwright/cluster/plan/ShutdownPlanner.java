@@ -92,8 +92,8 @@ final class ShutdownPlanner {
     }
 
     /**
-     * Whether the next polls must read the registrations: the operator has one or adds one, or one may be the reason why
-     * a pod is not ready. Empty if the facts do not show it.
+     * Whether the next polls must read the registrations: the operator has one or adds one, one may be the reason why a
+     * pod is not ready, or a block that hid them has ended. Empty if the facts do not show it.
      */
     static Optional<Boolean> mustBeRead(PlanContext s, List<NodePlan> plans) {
         if (s.nodes().stream()

@@ -21,7 +21,9 @@ final class ShutdownPrepared implements Guarantee {
 
     private void check(World world, TakeDown takeDown, EsNode node) {
         Routing routing = world.elasticsearch().routing();
-        if (takeDown.is(TakeDown.Kind.REMOVE) && !routing.shutdowns().containsKey(node.id())) {
+        if (takeDown.is(TakeDown.Kind.REMOVE)
+                && wasListed(world, node)
+                && !routing.shutdowns().containsKey(node.id())) {
             throw broken(node, " is removed without a registered shutdown");
         }
         boolean ignored =
@@ -29,5 +31,13 @@ final class ShutdownPrepared implements Guarantee {
         if (!ignored && routing.registrations().arePluginsBusy(node.id())) {
             throw broken(node, " is stopped while its shutdown is in progress");
         }
+    }
+
+    /** A node that was down can join while its StatefulSet is scaled down. It has no work yet. */
+    private static boolean wasListed(World world, EsNode node) {
+        return world.guarantees().lastReconcile().stream()
+                .flatMap(result -> result.plan().nodes().stream())
+                .anyMatch(plan ->
+                        plan.node().equals(node.name()) && plan.view().member().isPresent());
     }
 }
