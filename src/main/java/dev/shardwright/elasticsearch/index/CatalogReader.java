@@ -110,29 +110,30 @@ public record CatalogReader(ExactNameClient client, MetadataReads metadata) {
     }
 
     private Reply<Outcome<Catalog>> joined(Names names, Resolved resolved, List<DataStreamInfo> streams) {
-        Map<String, DataStreamInfo> streamOf = new HashMap<>();
-        streams.forEach(stream -> stream.all().forEach(index -> streamOf.put(index, stream)));
         Map<String, Optional<List<String>>> ordinary = new TreeMap<>();
         for (Resolved.Entry index : resolved.indices()) {
-            DataStreamInfo stream = streamOf.get(index.name());
-            boolean isOrdinary = stream == null
-                    ? index.dataStream().isEmpty() && !index.name().startsWith(".")
-                    : !stream.system();
-            if (isOrdinary) {
+            if (index.dataStream().isEmpty() && !index.name().startsWith(".")) {
                 ordinary.put(index.name(), index.aliases());
             }
         }
+        streams.stream()
+                .filter(stream -> !stream.system())
+                .forEach(stream -> stream.all().forEach(index -> ordinary.put(index, Optional.empty())));
         if (names.all().stream().anyMatch(name -> OrdinaryIndices.includes(name) && !ordinary.containsKey(name))) {
             return incomplete();
         }
-        List<AliasInfo> streamAliases = resolved.aliases().stream()
+        return completed(names, ordinary, streams, streamAliases(resolved, streams));
+    }
+
+    private static List<AliasInfo> streamAliases(Resolved resolved, List<DataStreamInfo> streams) {
+        Map<String, String> streamOf = new HashMap<>();
+        streams.forEach(stream -> stream.all().forEach(index -> streamOf.put(index, stream.name())));
+        return resolved.aliases().stream()
                 .flatMap(alias -> alias.indices().stream()
                         .filter(streamOf::containsKey)
-                        .map(index -> AliasInfo.withUnknownWriteIndex(
-                                alias.name(), streamOf.get(index).name())))
+                        .map(index -> AliasInfo.withUnknownWriteIndex(alias.name(), streamOf.get(index))))
                 .distinct()
                 .toList();
-        return completed(names, ordinary, streams, streamAliases);
     }
 
     /** @param ordinary the aliases of each index whose metadata is not needed, unless it is blocked */
