@@ -50,6 +50,10 @@ class EsAnswers {
         return 0;
     }
 
+    int copies() {
+        return 0;
+    }
+
     int unassignedCopies() {
         return 0;
     }
@@ -68,9 +72,10 @@ class EsAnswers {
             case "/_cluster/settings" ->
                 ok("{\"persistent\":{},\"transient\":{},\"defaults\":{\"cluster.routing.allocation.enable\":\"all\"}}");
             case "/_cluster/state/version,master_node" -> ok("{" + version() + "}");
-            case "/_cluster/state/metadata" -> ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\"}}");
+            case "/_resolve/index/*" -> ok("{\"indices\":[],\"aliases\":[]}");
             case "/_nodes/stats/indices/store" -> ok(sizes(Map.of()));
             case "/_nodes/shutdown" -> ok("{\"nodes\":[]}");
+            case String other when other.contains("/_settings") -> ok("{}");
             default ->
                 path.startsWith("/_cluster/state/")
                         ? ok(state(path.contains("routing_table") ? shards(uri.contains("routing_table.")) : ""))
@@ -96,8 +101,8 @@ class EsAnswers {
     private String health() {
         return "{\"cluster_name\":\"%s\",\"status\":\"%s\",\"timed_out\":false,\"number_of_nodes\":%d,"
                         .formatted(cluster, unassignedCopies() == 0 ? "green" : "yellow", members.size())
-                + "\"number_of_data_nodes\":%d,\"active_primary_shards\":0,\"active_shards\":0,"
-                        .formatted(members.size() - masters().size())
+                + "\"number_of_data_nodes\":%d,\"active_primary_shards\":0,\"active_shards\":%d,"
+                        .formatted(members.size() - masters().size(), copies() - unassignedCopies())
                 + "\"relocating_shards\":0,\"initializing_shards\":0,\"unassigned_shards\":" + unassignedCopies() + ","
                 + "\"delayed_unassigned_shards\":0,\"number_of_pending_tasks\":0}";
     }
@@ -115,8 +120,9 @@ class EsAnswers {
 
     private String state(String shards) {
         String voters = masters().stream().map(p -> "\"" + id(p) + "\"").collect(Collectors.joining(","));
-        return "{\"cluster_name\":\"%s\",%s,\"nodes\":{%s},".formatted(cluster, version(), members())
-                + "\"metadata\":{\"cluster_uuid\":\"%s\",\"cluster_uuid_committed\":true,".formatted(uuid())
+        return "{\"cluster_name\":\"%s\",\"cluster_uuid\":\"%s\",%s,\"nodes\":{%s},"
+                        .formatted(cluster, uuid(), version(), members())
+                + "\"metadata\":{\"cluster_uuid\":\"%s\",".formatted(uuid())
                 + "\"cluster_coordination\":{\"term\":1,\"last_committed_config\":[%s],\"last_accepted_config\":[%s],"
                         .formatted(voters, voters)
                 + "\"voting_config_exclusions\":[]}}" + shards + "}";

@@ -2,18 +2,12 @@ package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.e2e.harness.Console;
-import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ClusterClient;
-import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
-import dev.shardwright.elasticsearch.target.Endpoint;
-import dev.shardwright.elasticsearch.target.Target;
-import dev.shardwright.kubernetes.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,7 +31,7 @@ final class IdleNodes implements AutoCloseable {
     private static final int MOST_SAMPLES = 8;
     private static final String SEARCH = "/" + WideIndices.SEARCHED + "/_search?size=1&preference=_local";
 
-    private final List<Target> targets;
+    private final LiveCluster live;
     private List<ClusterClient> nodes = List.of();
 
     /**
@@ -60,15 +54,8 @@ final class IdleNodes implements AutoCloseable {
         }
     }
 
-    /** Each client keeps one connection to its pod. A port-forward would add delays of its own. */
     IdleNodes(LiveCluster live) {
-        TestNamespace namespace = live.cluster().namespace();
-        String password = namespace.secret(Names.elasticUser(live.cluster().name()), "password");
-        String authority = namespace.secret(Names.httpCertificates(live.cluster().name()), "ca.crt");
-        targets = live.pods().stream()
-                .map(pod -> new Endpoint("localhost", pod.getStatus().getPodIP(), 9200))
-                .map(node -> new Target(List.of(node), true, "elastic", password, List.of(authority), Optional.empty()))
-                .toList();
+        this.live = live;
         connect();
         for (int i = 0; i < WARM_UP; i++) {
             nodes.forEach(IdleNodes::search);
@@ -89,8 +76,7 @@ final class IdleNodes implements AutoCloseable {
     /** A client replaces its connection after some minutes, which must not happen during a period. */
     private void connect() {
         close();
-        Limits patient = new Limits(Duration.ofMinutes(1), Duration.ofMinutes(1));
-        nodes = targets.stream().map(target -> new ClusterClient(target, patient)).toList();
+        nodes = live.clients();
     }
 
     /** Waits until the nodes use about the same processor time twice in succession. A noisy machine may never do that. */

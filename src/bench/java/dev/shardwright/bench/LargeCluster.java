@@ -3,6 +3,7 @@ package dev.shardwright.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.elasticsearch.cluster.OrdinaryIndices;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
@@ -70,10 +71,15 @@ final class LargeCluster extends EsAnswers {
     }
 
     @Override
+    int copies() {
+        return indices * PRIMARIES * 2;
+    }
+
+    @Override
     synchronized int unassignedCopies() {
         int stopped = (int)
                 holders.stream().filter(node -> !members.containsKey(node)).count();
-        return indices * PRIMARIES * 2 * stopped / holders.size();
+        return copies() * stopped / holders.size();
     }
 
     synchronized Set<String> drained() {
@@ -97,14 +103,12 @@ final class LargeCluster extends EsAnswers {
                     parts[2],
                     (id, old) -> json == null
                             ? null
-                            : "{\"node_id\":\"%s\",\"type\":\"RESTART\",\"reason\":%s}"
-                                    .formatted(id, json.get("reason")));
+                            : "{\"node_id\":\"%s\",\"type\":%s,\"reason\":%s,\"status\":\"COMPLETE\",\"shutdown_startedmillis\":%d}"
+                                    .formatted(id, json.get("type"), json.get("reason"), System.currentTimeMillis()));
             return DONE;
         }
-        if (path.startsWith("/_cluster/state/metadata")) {
-            return ok("{\"metadata\":{\"cluster_uuid\":\"" + uuid() + "\""
-                    + (uri.contains("metadata.indices") ? ",\"indices\":" + byIndex(i -> metadata(i, uri)) : "")
-                    + "}}");
+        if (path.startsWith("/" + OrdinaryIndices.PATTERNS + "/_settings")) {
+            return ok(byIndex(i -> indexSettings(i, path.endsWith("/_settings"))));
         }
         return switch (path) {
             case "/" ->
@@ -115,6 +119,12 @@ final class LargeCluster extends EsAnswers {
                         ? settings()
                         : drain(json.path("persistent").path(DRAIN).textValue());
             case "/_nodes/shutdown" -> ok("{\"nodes\":[" + String.join(",", shutdowns.values()) + "]}");
+            case "/_resolve/index/*" ->
+                ok("{\"indices\":[%s],\"aliases\":[]}"
+                        .formatted(joined(indices, i -> "{\"name\":\"" + index(i) + "\",\"attributes\":[\"open\"]}")));
+            case "/_cluster/state/version,blocks,routing_table" ->
+                ok("{\"state_uuid\":\"state-%d\",\"routing_table\":{\"indices\":%s}}"
+                        .formatted(version, byIndex(i -> "{\"shards\":{\"0\":[{\"primary\":true},{\"primary\":false}]}}")));
             case "/*,-.*/_alias" -> ok(byIndex(i -> "{\"aliases\":{}}"));
             case "/_nodes/stats/indices/store" -> ok(sizes(shardsByNode()));
             default -> super.to(method, uri, body);
@@ -140,14 +150,14 @@ final class LargeCluster extends EsAnswers {
     }
 
     /** Polls ask only for the settings of allocation, and snapshots for more. */
-    private static String metadata(int index, String uri) {
-        if (!uri.contains("metadata.indices.*.state")) {
+    private static String indexSettings(int index, boolean all) {
+        if (!all) {
             return """
                     {"settings":{"index.number_of_replicas":"1","index.version.created":"9060000",\
                     "index.routing.allocation.total_shards_per_node":"2"}}""";
         }
         return """
-                {"state":"open","aliases":[],"settings":{"index.uuid":"%s","index.number_of_shards":"%d",
+                {"settings":{"index.uuid":"%s","index.number_of_shards":"%d",
                 "index.number_of_replicas":"1","index.version.created":"9060000","index.creation_date":"1000",
                 "index.routing.allocation.total_shards_per_node":"2"}}""".formatted(indexUuid(index(index)), PRIMARIES);
     }

@@ -6,11 +6,17 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.UnaryOperator;
 
@@ -41,6 +47,21 @@ final class LiveCluster implements AutoCloseable {
     /** From a watch, so that polls send no request. */
     List<Pod> pods() {
         return pods.getStore().list();
+    }
+
+    /**
+     * A client for each pod, which keeps its connection. It waits longer than {@link #elastic}, and has no port-forward, which
+     * would add delays of its own.
+     */
+    List<ClusterClient> clients() {
+        TestNamespace namespace = cluster.namespace();
+        String password = namespace.secret(Names.elasticUser(cluster.name()), "password");
+        String authority = namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt");
+        return pods().stream()
+                .map(pod -> new Endpoint("localhost", pod.getStatus().getPodIP(), Names.HTTP_PORT))
+                .map(node -> new Target(List.of(node), true, "elastic", password, List.of(authority), Optional.empty()))
+                .map(target -> new ClusterClient(target, new Limits(TIMEOUT, TIMEOUT)))
+                .toList();
     }
 
     void apply(UnaryOperator<ClusterManifest> change) {

@@ -53,21 +53,21 @@ final class SimulatedElasticsearch implements AutoCloseable {
     }
 
     private AutoCloseable answering() {
-        return serve(
-                exchange -> {
-                    try (exchange) {
-                        EsAnswers.Answer answer = answers.to(
-                                exchange.getRequestMethod(),
-                                exchange.getRequestURI().toString(),
-                                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                        byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-                        exchange.getResponseHeaders().add("Content-Type", "application/json");
-                        exchange.getResponseHeaders().add("X-elastic-product", "Elasticsearch");
-                        exchange.sendResponseHeaders(answer.status(), body.length);
-                        exchange.getResponseBody().write(body);
-                    }
-                },
-                () -> {});
+        return serve(exchange -> respond(answers, exchange), () -> {});
+    }
+
+    static void respond(EsAnswers answers, HttpExchange exchange) throws IOException {
+        try (exchange) {
+            EsAnswers.Answer answer = answers.to(
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI().toString(),
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.getResponseHeaders().add("X-elastic-product", "Elasticsearch");
+            exchange.sendResponseHeaders(answer.status(), body.length);
+            exchange.getResponseBody().write(body);
+        }
     }
 
     private AutoCloseable hangingAfterHandshake() {

@@ -52,7 +52,7 @@ final class WatchingSection implements Section {
             OtherKinds others = new OtherKinds(namespace, manifest.name());
             others.apply();
             try (LiveCluster live = new LiveCluster(namespace, manifest)) {
-                indices.create(live.cluster());
+                indices.create(live);
                 others.awaitReadyWithLifecycle();
                 List<Line> lines = new ArrayList<>(idle(installation, scaleOperator, live, others));
                 lines.addAll(restart(live));

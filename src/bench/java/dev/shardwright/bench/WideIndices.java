@@ -5,7 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.Request;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,41 +27,40 @@ record WideIndices(int count, int fields) {
 
     private static final LocalDate FIRST_DAY = LocalDate.of(2020, 1, 1);
 
-    void create(Cluster cluster) {
+    void create(LiveCluster live) {
         Console.print("  creating %d indices".formatted(count));
-        try (Elastic elastic = cluster.elastic()) {
-            // With the defaults, a node starts two to four shards for each change of the cluster state.
-            elastic.send("PUT", "/_cluster/settings", """
-                    {"persistent": {"cluster.routing.allocation.node_concurrent_recoveries": 50,
-                     "cluster.routing.allocation.node_initial_primaries_recoveries": 50,
-                     "cluster.routing.rebalance.enable": "none"}}""");
-            elastic.send("PUT", "/_index_template/wide", template());
-            elastic.send("PUT", "/" + SEARCHED, "{\"settings\": {\"auto_expand_replicas\": \"0-all\"}}");
-            elastic.index(SEARCHED, 100);
-            double seconds = FastWaiting.seconds(() -> {
-                createAll(cluster);
-                elastic.awaitGreen(cluster.pods().size(), Cluster.FORMATION);
-            });
-            Console.print("  created in %.0f s".formatted(seconds));
-        }
+        Elastic elastic = live.elastic();
+        // With the defaults, a node starts two to four shards for each change of the cluster state.
+        elastic.send("PUT", "/_cluster/settings", """
+                {"persistent": {"cluster.routing.allocation.node_concurrent_recoveries": 50,
+                 "cluster.routing.allocation.node_initial_primaries_recoveries": 50,
+                 "cluster.routing.rebalance.enable": "none"}}""");
+        elastic.send("PUT", "/_index_template/wide", template());
+        elastic.send("PUT", "/" + SEARCHED, "{\"settings\": {\"auto_expand_replicas\": \"0-all\"}}");
+        elastic.index(SEARCHED, 100);
+        double seconds = FastWaiting.seconds(() -> {
+            createAll(live.clients());
+            elastic.awaitGreen(live.pods().size(), Cluster.FORMATION);
+        });
+        Console.print("  created in %.0f s".formatted(seconds));
     }
 
-    private void createAll(Cluster cluster) {
+    private void createAll(List<ClusterClient> nodes) {
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-            IntStream.range(0, AT_ONCE)
-                    .mapToObj(first -> CompletableFuture.runAsync(() -> createFrom(first, cluster), threads))
+            IntStream.range(0, count)
+                    .mapToObj(day -> CompletableFuture.runAsync(() -> create(day, nodes.get(day % nodes.size())), threads))
                     .toList()
                     .forEach(CompletableFuture::join);
+        } finally {
+            nodes.forEach(ClusterClient::close);
         }
     }
 
-    /** Waits neither for the other nodes nor for the shards. */
-    private void createFrom(int first, Cluster cluster) {
-        try (Elastic elastic = cluster.elastic()) {
-            for (int day = first; day < count; day += AT_ONCE) {
-                String name = "wide-" + FIRST_DAY.plusDays(day).toString().replace('-', '.');
-                elastic.send("PUT", "/" + name + "?wait_for_active_shards=0&master_timeout=2m&timeout=0s", null);
-            }
+    private static void create(int day, ClusterClient node) {
+        String name = "wide-" + FIRST_DAY.plusDays(day).toString().replace('-', '.');
+        String path = "/" + name + "?wait_for_active_shards=0&master_timeout=5m&timeout=5m";
+        if (node.ask(Request.put(path, JsonNodeFactory.instance.objectNode())) instanceof Reply.Failure<?> failure) {
+            throw new IllegalStateException(name + " was not created: " + failure.message());
         }
     }
 
