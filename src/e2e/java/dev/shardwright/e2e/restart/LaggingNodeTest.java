@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
@@ -46,13 +47,16 @@ class LaggingNodeTest {
 
         api.send("PUT", "/lagging-nodes?wait_for_active_shards=0&timeout=1s", """
                 {"settings": {"number_of_shards": 2, "number_of_replicas": 0}}""");
+        api.send("DELETE", "/lagging-nodes?timeout=1s", null);
         api.send("POST", "/_cluster/reroute?timeout=1s", """
                 {"commands": [{"cancel": {"index": "books", "shard": 0, "node": "%s"}}]}""".formatted(replica));
         JsonNode old = api.get("small-data-0", "/_cluster/state/routing_table");
         assertThat(old.at("/routing_table/indices").findValuesAsText("state")).containsOnly("STARTED");
         cluster.namespace().apply(manifest.put("/update/restartTrigger", "now"));
 
-        cluster.awaitPlan("a restart that waits", SOON, node -> "ClusterNotHealthy".equals(node.blockedBy()));
+        NodePlanStatus waiting =
+ cluster.awaitPlan("a restart that waits", SOON, node -> "ClusterNotHealthy".equals(node.blockedBy()));
+        assertThat(waiting.message()).contains("a replica of books[0]");
         assertThat(cluster.incarnations()).isEqualTo(pods);
     }
 }
