@@ -77,13 +77,16 @@ class HttpContentTest extends OneDataServerTest {
             Pipeline          | a b                   | /_ingest/pipeline/a,b
             IndexTemplate     | shop                  | /_index_template/shop
             IndexTemplate     | shop shop-logs        | /_index_template/shop*
-            ComponentTemplate | a-shop-x@1 b-shop-y@1 | /_component_template/*-shop-*%401
+            IndexTemplate     | orders audit          | /_index_template/orders /_index_template/audit
+            IndexTemplate     | logs-a logs-b         | /_index_template/logs-a /_index_template/logs-b
+            ComponentTemplate | our-a-x@1 our-b-x-y@1 | /_component_template/our-*-x*%401
             LifecyclePolicy   | a                     | /_ilm/policy/a?filter_path=*.policy
             """)
-    void asksForTheDeclaredObjectsInOneRequest(ContentKind kind, String names, String path) {
+    void asksOnlyForTheDeclaredObjects(ContentKind kind, String names, String paths) {
         server.answers(404, "{}");
         assertThat(acceptedValue(content().objects(kind, List.of(names.split(" ", -1))))).contains(Map.of());
-        assertThat(server.sent()).containsExactly("GET " + path + " ");
+        assertThat(server.sent()).containsExactlyElementsOf(
+                Stream.of(paths.split(" ", -1)).map(path -> "GET " + path + " ").toList());
     }
 
     @Test

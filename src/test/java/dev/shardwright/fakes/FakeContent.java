@@ -165,6 +165,9 @@ public final class FakeContent implements ContentApi {
         Optional.ofNullable(((ObjectNode) alias).remove("routing")).ifPresent(routing -> ((ObjectNode) alias)
                 .put("index_routing", routing.asText())
                 .put("search_routing", routing.asText()));
+        Stream.of("index_routing", "search_routing")
+                .filter(alias::has)
+                .forEach(key -> ((ObjectNode) alias).put(key, alias.get(key).asText()));
         return alias;
     }
 

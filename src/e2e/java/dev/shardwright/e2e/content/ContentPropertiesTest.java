@@ -3,11 +3,10 @@ package dev.shardwright.e2e.content;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.shardwright.content.generated.GeneratedSteps;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.ElasticsearchVersions;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.MemoryNode;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import java.io.IOException;
@@ -30,13 +29,10 @@ class ContentPropertiesTest {
 
     @ParameterizedTest(name = "on Elasticsearch {0}: known inputs, and generated steps")
     @ValueSource(ints = {7, 8, 9})
-    void holdOnTheRealServer(int major, TestNamespaces namespaces, Operator operator) throws IOException {
-        ClusterManifest manifest = RealServer.manifest(major);
-        operator.awaitReady();
+    void holdOnTheRealServer(int major, TestNamespaces namespaces) throws IOException {
+        String version = ElasticsearchVersions.AVAILABLE.major(major);
         TestNamespace namespace = namespaces.open("properties-" + major);
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
-        namespace.apply(manifest.put("/paused", "true"));
-        try (RealServer server = RealServer.of(cluster)) {
+        try (RealServer server = RealServer.of(namespace, MemoryNode.start(namespace, version), MemoryNode.PASSWORD)) {
             assertAll(new KnownInputs(server).all());
             Map<String, Integer> results = new GeneratedSteps(server).run(SEED, STEPS);
             Console.print("  %d steps from the seed %d on Elasticsearch %d: %s".formatted(STEPS, SEED, major, results));

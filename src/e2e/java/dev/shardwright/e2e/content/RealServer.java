@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.content.ContentPasses;
 import dev.shardwright.content.generated.Server;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.ElasticsearchVersions;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.elasticsearch.data.HttpData;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.BaseUrl;
@@ -40,22 +38,14 @@ final class RealServer implements Server, AutoCloseable {
     private final Authentication login;
     private final HttpData client;
 
-    /** The manifest of such a node. */
-    static ClusterManifest manifest(int major) {
-        return ClusterManifest.load("single")
-                .withVersion(ElasticsearchVersions.AVAILABLE.major(major))
-                .put("/http", "tls: {disabled: true}");
-    }
-
-    static RealServer of(Cluster cluster) {
-        Pod pod = cluster.pods().getFirst();
-        String password = cluster.namespace().secret(Names.elasticUser(cluster.name()), "password");
+    /** @param password of the user elastic */
+    static RealServer of(TestNamespace namespace, Pod pod, String password) {
         String address = pod.getStatus().getPodIP();
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(address, Names.HTTP_PORT), CONNECT_MILLIS);
             return new RealServer("http://" + address + ":" + Names.HTTP_PORT, password, Optional.empty());
         } catch (IOException unreachable) {
-            LocalPortForward forward = cluster.namespace().client().pods().resource(pod).portForward(Names.HTTP_PORT);
+            LocalPortForward forward = namespace.client().pods().resource(pod).portForward(Names.HTTP_PORT);
             return new RealServer("http://localhost:" + forward.getLocalPort(), password, Optional.of(forward));
         }
     }

@@ -2,10 +2,23 @@ package dev.shardwright.elasticsearch.definition;
 
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 
 /** The APIs of templates take one name or one pattern, and no list. */
 final class NamePattern {
+    /** For more names, one pattern is cheaper than a request for each. */
+    private static final int MOST_REQUESTS = 8;
+
+    /** A short beginning, or the type of a data stream: the official image and Fleet have hundreds of such templates. */
+    private static final Pattern WIDE = Pattern.compile("([^*]{0,2}|(logs|metrics|traces|synthetics)-?)\\*.*");
+
     private NamePattern() {}
+
+    /** What to ask for: one pattern, or each of a few names if that pattern would match too much. */
+    static List<String> requests(List<String> names) {
+        String pattern = of(names);
+        return names.size() <= MOST_REQUESTS && WIDE.matcher(pattern).matches() ? names : List.of(pattern);
+    }
 
     /** The only name, or a narrow pattern for all of them: their common beginning, a common part, and their common end. */
     static String of(List<String> names) {

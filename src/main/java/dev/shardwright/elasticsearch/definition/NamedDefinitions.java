@@ -13,9 +13,10 @@ import dev.shardwright.elasticsearch.http.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * Reads some pipelines, templates or policies in one request. The official image and Fleet have hundreds of their own, which a
+ * Reads some pipelines, templates or policies. The official image and Fleet have hundreds of their own, which a
  * node would serialize for a list of all.
  */
 public record NamedDefinitions(ExactNameClient client) {
@@ -25,17 +26,29 @@ public record NamedDefinitions(ExactNameClient client) {
     /** Those with these names, and perhaps others; empty if the server does not offer this kind. */
     public Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, List<String> names) {
         String list = encoded(names);
-        String pattern = encoded(NamePattern.of(names));
         return switch (kind) {
             case Pipeline ->
-                read(kind, "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : pattern), "read_pipeline");
-            case IndexTemplate -> read(kind, "/_index_template/" + pattern, "manage_index_templates");
-            case ComponentTemplate -> read(kind, "/_component_template/" + pattern, "manage_index_templates");
+                read(kind, "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : encoded(NamePattern.of(names))), "read_pipeline");
+            case IndexTemplate -> templates(kind, "/_index_template/", names);
+            case ComponentTemplate -> templates(kind, "/_component_template/", names);
             // This API takes no pattern, and refuses a list if one policy is missing.
             case LifecyclePolicy ->
                 read(kind, "/_ilm/policy" + (names.size() == 1 ? "/" + list : "") + "?filter_path=*.policy", "read_ilm");
             default -> throw new IllegalArgumentException(kind + " is not read by names");
         };
+    }
+
+    private Reply<Outcome<Optional<Map<String, JsonNode>>>> templates(
+            Definition.Kind kind, String path, List<String> names) {
+        Map<String, JsonNode> all = new TreeMap<>();
+        for (String name : NamePattern.requests(names)) {
+            var reply = read(kind, path + encoded(name), "manage_index_templates");
+            if (!(reply instanceof Reply.Answer(Outcome.Accepted(var found))) || found.isEmpty()) {
+                return reply;
+            }
+            all.putAll(found.get());
+        }
+        return Reply.answer(new Outcome.Accepted<>(Optional.of(all)));
     }
 
     private Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, String path, String privilege) {

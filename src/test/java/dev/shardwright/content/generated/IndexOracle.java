@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ClusterContentStatus;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class IndexOracle {
     private final boolean hasShards;
     private final Set<String> deleted;
     private final MappingOracle mappings;
+    private final Map<String, JsonNode> defaults = new HashMap<>();
 
     /** The last answers that have shown that a change is refused. The same request would be refused again. */
     private final Set<List<Object>> refused = new HashSet<>();
@@ -129,7 +131,7 @@ final class IndexOracle {
         }
         JsonNode used = key.equals("index.number_of_routing_shards")
                 ? server.get("/_cluster/state/metadata/" + index).findPath("routing_num_shards")
-                : server.get("/" + index + "/_settings?include_defaults=true&flat_settings=true").findPath(key);
+                : defaults.computeIfAbsent(key, unused -> server.get("/" + index + "/_settings?include_defaults=true&flat_settings=true").findPath(key));
         return !used.isMissingNode() && plain(value).equals(plain(used));
     }
 
