@@ -129,7 +129,9 @@ final class CatalogServer implements TestServer.Answer {
                 .map(Index::stream)
                 .collect(Collectors.toSet());
         indices.stream()
-                .filter(index -> names.contains("_all") || names.contains(index.name) || streams.contains(index.stream))
+                .filter(index -> names.contains("_all")
+                        || (!index.name.startsWith(".fs-")
+                                && (names.contains(index.name) || streams.contains(index.stream))))
                 .forEach(index -> metadata(index, metadata));
     }
 

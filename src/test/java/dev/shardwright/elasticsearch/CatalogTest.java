@@ -65,6 +65,13 @@ class CatalogTest extends OneDataServerTest {
         assertThat(cluster.serialized).containsExactly("blocked");
     }
 
+    /** For the name of such an index, the cluster state has only the backing indices of its data stream. */
+    @Test
+    void aBlockedIndexOfAFailureStoreIsListed() {
+        cluster.addTo("logs", ".fs-logs-4", METADATA_BLOCK);
+        assertComplete();
+    }
+
     @ParameterizedTest
     @CsvSource({"'', secret", "secrets, .ds-secrets-1", "secrets, shrink-secrets-1"})
     void whatTheUserMayNotSeeIsListed(String stream, String index) {

@@ -49,10 +49,16 @@ public final class MetadataReads {
         return Outcome.map(unlessKnown(Set.of(), fields, type, read), List::getFirst);
     }
 
-    /** Leaves out the indices that do not exist. With one index of a data stream, the answer has all of them. */
+    /**
+     * Leaves out the indices that do not exist, and can have others: with one index of a data stream, the answer has all of its
+     * backing indices. The indices of a failure store are only in the whole metadata.
+     */
     <P extends Part> Reply<Outcome<List<P>>> of(List<String> indices, String fields, Class<P> type) {
         if (indices.isEmpty()) {
             return Reply.answer(new Accepted<>(List.of()));
+        }
+        if (indices.stream().anyMatch(name -> name.contains(".fs-"))) {
+            return Outcome.map(ofAll(fields, type), List::of);
         }
         Function<List<String>, Request<List<P>>> request = part -> request(
                 "/" + ExactNameClient.encoded(part) + "?ignore_unavailable=true&expand_wildcards=all&", fields, type);
