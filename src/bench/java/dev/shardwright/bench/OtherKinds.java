@@ -2,6 +2,7 @@ package dev.shardwright.bench;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.user.ElasticUser;
@@ -59,19 +60,21 @@ final class OtherKinds {
     }
 
     /** The indices are old and wait for a snapshot, so the IndexLifecycle looks at all of them every two minutes. */
-    void awaitReadyWithLifecycle() {
+    void addLifecycleAndSettle() {
         resources.apply("IndexLifecycle", NAME, cluster + """
                 indices: [%s]
                 rules: {deleteAfter: 1y}
                 requireSnapshot: {scheduleName: %s}""".formatted(WideIndices.PATTERN, NAME));
         for (Named one : ALL) {
             Waiting.until(
-                    one.kind.getSimpleName() + " " + one.name + " ready",
+                    one.kind.getSimpleName() + " " + one.name + " settled",
                     TIMEOUT,
                     () -> resources.state(one.kind, one.name, "Ready"),
                     () -> resources
                             .condition(one.kind, one.name, "Ready")
-                            .filter(ready -> ready.getStatus().equals("True"))
+                            .filter(ready -> one.kind == IndexLifecycle.class
+                                    ? LifecycleReason.DeletionBlocked.isOf(ready)
+                                    : ready.getStatus().equals("True"))
                             .isPresent());
         }
     }

@@ -53,7 +53,7 @@ final class WatchingSection implements Section {
             others.apply();
             try (LiveCluster live = new LiveCluster(namespace, manifest)) {
                 indices.create(live);
-                others.awaitReadyWithLifecycle();
+                others.addLifecycleAndSettle();
                 List<Line> lines = new ArrayList<>(idle(installation, scaleOperator, live, others));
                 lines.addAll(restart(live));
                 return lines;
