@@ -15,7 +15,7 @@ class ContentReaderTest {
     @EnumSource(FailureKind.class)
     void onlyFailuresOfASingleIndexAreSkipped(FailureKind problem) {
         Reply<String> failure = Reply.failure(problem, "no.");
-        boolean isOfOneIndex = Set.of("FORBIDDEN", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED")
+        boolean isOfOneIndex = Set.of("FORBIDDEN", "BLOCKED", "TIMED_OUT", "SERVER_ERROR", "UNEXPECTED", "MALFORMED")
                 .contains(problem.name());
         assertThat(ContentReader.skipping(failure, why -> "skipped: " + why))
                 .isEqualTo(isOfOneIndex ? Reply.answer("skipped: no.") : failure);
