@@ -31,7 +31,7 @@ spec:
     env:
     - {name: ELASTIC_PASSWORD, value: "${PASSWORD}"}
     - {name: ES_JAVA_OPTS, value: -Xms512m -Xmx512m}
-    resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 2Gi}}
+    resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 2Gi}}
     readinessProbe: {tcpSocket: {port: 9200}, periodSeconds: 1}
     volumeMounts:
     - {name: data, mountPath: /usr/share/elasticsearch/data}

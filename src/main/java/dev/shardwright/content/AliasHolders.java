@@ -61,6 +61,11 @@ record AliasHolders(OwnerRule owners, Declared declared, Observed.Indices indice
                 .path(alias);
     }
 
+    /** Whether the record has the alias on any index. */
+    boolean wasDeclared(String alias) {
+        return owners.own().entries().values().stream().anyMatch(entry -> AliasRule.hasHad(entry, alias));
+    }
+
     boolean isOfRival(String index) {
         return owners.others().stream()
                 .anyMatch(rival -> rival.entry(Section.Indices.named(index)).isPresent());
@@ -78,7 +83,7 @@ record AliasHolders(OwnerRule owners, Declared declared, Observed.Indices indice
         return wasAllowed
                 || owners.own().hasApplied(Section.Indices.named(from))
                 || owners.isOwner(mark(from))
-                || owners.own().entries().values().stream().anyMatch(entry -> AliasRule.hasHad(entry, alias))
+                || wasDeclared(alias)
                 || (owners.existing() == Existing.Adopt && !follows(from, index));
     }
 

@@ -97,6 +97,9 @@ record AliasRule(AliasHolders holders) {
                 || (changes.remembers(READS + alias) && AliasDefinition.isWriteIndex(options))) {
             return true;
         }
+        if (!changes.remembers(HAD + alias) && holders.wasDeclared(alias)) {
+            return true; // the record has it on another index, so the past of this one does not matter
+        }
         return !changes.mayHaveHad(HAD + alias)
                 && holders.successor(changes.id.name(), alias).isEmpty();
     }

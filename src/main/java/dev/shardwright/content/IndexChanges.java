@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 
 /** Collects the results of the comparisons of one existing index, and what the record must remember of them. */
 final class IndexChanges {
+    /** In place of the digest of a body. Unlike {@link Entry#APPLIED}, it says that the notes about the past are complete. */
+    private static final String PARTLY_APPLIED = "-";
+
     final ObjectId id;
     final StoredIndex index;
 
@@ -129,7 +132,8 @@ final class IndexChanges {
     /** @param spec the digest of the declared body */
     Decision decision(String spec, Change.Action action) {
         boolean isApplied = writes.isEmpty() && problems.isEmpty();
-        Entry entry = new Entry(isApplied ? spec : before.spec(), "", "", List.copyOf(seen), List.copyOf(sent));
+        String earlier = before.spec().equals(Entry.APPLIED.spec()) ? PARTLY_APPLIED : before.spec();
+        Entry entry = new Entry(isApplied ? spec : earlier, "", "", List.copyOf(seen), List.copyOf(sent));
         List<Change> changes = writes.stream()
                 .map(write -> new Change(id, action, write, spec.equals(before.spec())))
                 .toList();

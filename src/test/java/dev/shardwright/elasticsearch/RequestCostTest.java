@@ -77,7 +77,7 @@ class RequestCostTest extends OneDataServerTest {
             new Needed("HttpData.enableStreamLifecycle", NAMED_METADATA, "once for each restored data stream"),
             new Needed("HttpData.features", "/_ilm/policy", "the names of all policies, before a restore"),
             new Needed("HttpDefinitions.definitions", DEFINITIONS, "a Migration needs all that match its indices"),
-            new Needed("HttpContent.objects", DEFINITIONS + "(/[*])?", "names without a common part"),
+            new Needed("HttpContent.objects", "/_ilm/policy", "several policies, which have no mappings"),
             new Needed("HttpContent.indices", NAMED_METADATA, "the declared mappings are compared"),
             new Needed("HttpContent.indicesWith", NAMED_METADATA, "only for a new alias, or a blocked index"),
             new Needed("HttpContent.deletedIndices", WHOLE_METADATA, "once, before an index is created"),

@@ -188,7 +188,6 @@ final class KnownInputs {
         assertThat(aliases("k-1")).isEmpty();
         assertThat(aliases("k-2")).isEqualTo(json("k: {filter: {match_all: {}}}"));
 
-        ready("indices: {k-1: {}}");
         assertThat(ready("indices: {k-1: {aliases: {k: {is_write_index: true}}}}")).as("and back").hasSize(1);
         assertThat(aliases("k-2")).isEmpty();
     }

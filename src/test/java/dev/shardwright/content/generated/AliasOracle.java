@@ -51,9 +51,10 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
     }
 
     private boolean isLeftAlone(String index, String alias) {
-        boolean isNewDeclaration = specBefore.has(index) && !options(specBefore, index, alias).isObject();
+        boolean hasMoved = holders(specBefore, alias).stream().anyMatch(other -> options(before, other, alias).isObject());
+        boolean isNewDeclaration = hasMoved && !options(specBefore, index, alias).isObject();
         return Story.reasons(status.warnings(), "indices/" + index).contains("LeftAlone")
-                && (!isNewDeclaration || index.equals("g-000001"))
+                && !isNewDeclaration
                 && holders(after, alias).stream().anyMatch(other -> !options(spec, other, alias).isObject());
     }
 
