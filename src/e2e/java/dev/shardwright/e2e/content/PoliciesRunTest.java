@@ -98,15 +98,21 @@ class PoliciesRunTest {
                         "password", PASSWORD,
                         "url", url,
                         "ca.crt", namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")));
-        resources.apply("ClusterContent", "outside", POLICY.formatted("outside") + """
-                external: {url: "%s", credentialsSecretName: deployer}
+        String spec =
+                POLICY.formatted("outside") + "external: {url: \"" + url + "\", credentialsSecretName: deployer}\n";
+        resources.apply("ClusterContent", "outside", spec + """
                 indexTemplates:
                   outside: {index_patterns: ["logs-app-*"], template: {settings: {index.lifecycle.name: outside}}}
-                """.formatted(url));
+                """);
         assertThat(resources
                         .await(ClusterContent.class, "outside", "Ready", "False", "PrivilegeMissing", LIMIT)
                         .getMessage())
                 .contains("manage", "logs-app-*");
+
+        resources.apply("ClusterContent", "outside", spec);
+        Waiting.until("the refusal of the policy", LIMIT, () -> "", () -> resources
+                .state(ClusterContent.class, "outside", "Ready")
+                .contains("user deployer: give that user the index privilege manage"));
         assertThat(elastic.get("/_ilm/policy").has("outside")).isFalse();
 
         deployerWith("shardwright_operator", "logs");
