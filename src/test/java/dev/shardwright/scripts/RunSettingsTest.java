@@ -45,7 +45,7 @@ class RunSettingsTest {
     void onAnotherKubernetesNothingIsDisturbedByDefault() throws Exception {
         assertThat(results())
                 .contains(
-                        "| skipped | Cases | hosts() | touches hosts: set HOSTS=yes to run it |",
+                        "| skipped | Cases | hosts() | touches hosts, which needs HOSTS=yes |",
                         "| skipped | Cases | both() | restarts or changes the operator");
     }
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /** What a test can disturb outside its own namespaces. On a Kubernetes of dev/, all of it is allowed. */
 public enum Disturbance {
-    HOSTS("touches hosts: set HOSTS=yes to run it"),
+    HOSTS("touches hosts, which needs HOSTS=yes"),
     OPERATOR("restarts or changes the operator, which this run did not install");
 
     /** dev/e2e-existing lists in it what is allowed, separated by spaces. */
