@@ -14,7 +14,6 @@ import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -93,13 +92,13 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
         ContentWriter writer = new ContentWriter(cluster);
         writer.apply(plan, () -> false);
-        Map<ObjectId, Finding> left = writer.failures();
+        List<Finding> left = plan.withFailures(writer.failures()).problems();
         if (!left.isEmpty() && isWithin(SHORT)) {
             run.repeatAfter(RETRY);
             return;
         }
         if (!left.isEmpty()) {
-            List<String> reasons = left.values().stream()
+            List<String> reasons = left.stream()
                     .map(problem -> problem.id() + " (" + problem.message() + ")")
                     .toList();
             references.report(

@@ -104,8 +104,11 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
             if (stays || owners.takenByRival(id).isPresent()) {
                 return Decision.FORGET;
             }
-            if (observed.unavailable().containsKey(id.section())) {
-                return unknown(id);
+            String unavailable = observed.unavailable().get(id.section());
+            if (unavailable != null) {
+                return observed.objects().containsKey(id.section())
+                        ? unknown(id)
+                        : unknown(id).withProblem(new Finding(id, ContentReason.ObjectRefused, unavailable));
             }
             Entry entry = owners.own().entry(id).orElseThrow();
             return id.section() == Section.Settings

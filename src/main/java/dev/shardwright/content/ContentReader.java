@@ -49,14 +49,17 @@ record ContentReader(TargetCluster cluster) {
                         .map(ObjectId::name)
                         .toList();
                 switch (cluster.ask(api -> api.contentApi().objects(section.kind().orElseThrow(), names))) {
-                    case Outcome.Accepted<Optional<Map<String, JsonNode>>>(var all) ->
-                        all.ifPresentOrElse(
-                                found -> objects.put(section, found),
-                                () -> unavailable.put(
-                                        section, "the cluster has no API for " + section.field() + ": remove them"));
-                    case Outcome.Refused<Optional<Map<String, JsonNode>>>(var why) ->
+                    case Outcome.Accepted<Optional<Map<String, JsonNode>>>(var all) -> {
+                        objects.put(section, all.orElse(Map.of()));
+                        if (all.isEmpty()) {
+                            unavailable.put(section, "the cluster has no API for " + section.field() + ": remove them");
+                        }
+                    }
+                    case Outcome.Refused<Optional<Map<String, JsonNode>>>(var why) -> {
+                        objects.remove(section);
                         unavailable.put(
                                 section, "the cluster does not list " + section.field() + ": " + ErrorText.of(why));
+                    }
                 }
             }
         }

@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * What the cluster has in the sections that a resource uses.
  *
- * @param objects by section and name; for settings, the persistent ones
+ * @param objects by section and name; for settings, the persistent ones. It lacks a section whose list was refused
  * @param temporary the transient settings
  * @param unavailable why the objects of a section cannot be listed
  * @param fileRoles the roles in the files of the nodes

@@ -116,6 +116,17 @@ class ContentObjectsTest {
     }
 
     @Test
+    void aRefusedListDoesNotMeanThatNothingIsLeftToRemove() {
+        ContentWorld world = new ContentWorld(PIPELINE + "deletionPolicy: Delete");
+        world.settle();
+        world.content.notListed.add(ContentKind.Pipeline);
+        world.edit("deletionPolicy: Delete").settle();
+        assertThat(world.problems()).containsExactly("ObjectRefused ingestPipelines/p");
+        world.delete();
+        assertThat(world.events.getLast()).startsWith("ContentLeft").contains("ingestPipelines/p", "not now");
+    }
+
+    @Test
     void anObjectOfOthersIsRefusedUntilItIsAdopted() {
         ContentWorld world = new ContentWorld(PIPELINE + "deletionPolicy: Delete");
         world.content.of(ContentKind.Pipeline).put("p", json("description: theirs"));

@@ -45,6 +45,7 @@ public final class FakeContent implements ContentApi {
     public final Map<String, JsonNode> temporary = new TreeMap<>();
     public final Map<String, Index> indices = new TreeMap<>();
     public final Set<ContentKind> notOffered = EnumSet.noneOf(ContentKind.class);
+    public final Set<ContentKind> notListed = EnumSet.noneOf(ContentKind.class);
     /** Each write that was accepted, for example {@code put IndexTemplate logs}. */
     public final List<String> writes = new CopyOnWriteArrayList<>();
 
@@ -105,6 +106,9 @@ public final class FakeContent implements ContentApi {
 
     @Override
     public Reply<Outcome<Optional<Map<String, JsonNode>>>> objects(ContentKind kind, List<String> names) {
+        if (notListed.contains(kind)) {
+            return refused("not now");
+        }
         Map<String, JsonNode> copies = new TreeMap<>();
         names.stream().filter(of(kind)::containsKey).forEach(name -> copies.put(name, of(kind).get(name).deepCopy()));
         return accepted(notOffered.contains(kind) ? Optional.empty() : Optional.of(copies));

@@ -17,15 +17,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The workflow of a ClusterContent runs in this JVM against one real node of each major version. The properties
- * {@code content.steps} and {@code content.seed} make the run longer, or repeat the story of a failure.
+ * The workflow of a ClusterContent runs in this JVM against one real node of each major version. The variable
+ * CONTENT_STEPS makes the run longer. CONTENT_SEED is the seed of the first story, and repeats that of a failure.
  */
 @EndToEnd
-@Order(EndToEnd.LONG + 9)
+@Order(EndToEnd.LONG + 6)
 @DisplayName("The rules of a ClusterContent")
 class ContentPropertiesTest {
-    private static final long SEED = Long.getLong("content.seed", 1);
-    private static final int STEPS = Integer.getInteger("content.steps", 125);
+    private static final long SEED = Long.parseLong(System.getenv().getOrDefault("CONTENT_SEED", "1"));
+    private static final int STEPS = Integer.parseInt(System.getenv().getOrDefault("CONTENT_STEPS", "250"));
 
     @ParameterizedTest(name = "on Elasticsearch {0}: known inputs, and generated steps")
     @ValueSource(ints = {7, 8, 9})

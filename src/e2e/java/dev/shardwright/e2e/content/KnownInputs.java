@@ -33,6 +33,7 @@ final class KnownInputs {
         inputs.put("new index needed", this::whatElasticsearchRefusesNeedsANewIndex);
         inputs.put("dynamic templates", this::aNewFieldKeepsTheDynamicTemplatesOfOthers);
         inputs.put("other parameters", this::aChangeKeepsWhatTheSpecDoesNotName);
+        inputs.put("completed field", this::whatADocumentOrATemplateHasAddedToAFieldIsNoConflict);
         inputs.put("dotted names", this::dottedNamesReachNestedAndFlatObjects);
         inputs.put("ignored change", this::anIgnoredChangeIsAProblem);
         inputs.put("hidden alias", this::aHiddenAliasIsAddedAndChanged);
@@ -152,6 +153,27 @@ final class KnownInputs {
         expected.withObject("/mappings/properties/tag").remove("copy_to");
         expected.withObject("/aliases/k").remove("filter");
         assertThat(index("k-1")).isEqualTo(expected);
+    }
+
+    private void whatADocumentOrATemplateHasAddedToAFieldIsNoConflict() {
+        send("PUT", "/k-1", "mappings: {properties: {name: {type: text, analyzer: simple}}}");
+        // The first document gives a vector its dimensions, since 8.11.
+        JsonNode vector = json("properties: {vector: {type: dense_vector}}");
+        if (server.send("PUT", "/k-1/_mapping", vector).isAccepted()) {
+            send("POST", "/k-1/_doc", "vector: [1, 2, 3]");
+        } else {
+            send("PUT", "/k-1/_mapping", "properties: {vector: {type: dense_vector, dims: 3}}");
+        }
+        ready("""
+                indices:
+                  k-1:
+                    mappings:
+                      properties:
+                        name: {type: text, norms: false}
+                        vector: {type: dense_vector, meta: {model: small}}
+                        added: {type: long}""");
+        assertThat(index("k-1").at("/mappings/properties/vector/dims").asInt()).isEqualTo(3);
+        assertThat(index("k-1").at("/mappings/properties/name")).isEqualTo(json("{type: text, analyzer: simple, norms: false}"));
     }
 
     private void dottedNamesReachNestedAndFlatObjects() {

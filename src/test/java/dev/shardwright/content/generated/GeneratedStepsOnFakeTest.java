@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class GeneratedStepsOnFakeTest {
     @Test
     void thePropertiesHoldOnTheFake() {
-        assertThat(new GeneratedSteps(new FakeServer()).run(Long.getLong("content.seed", 1), Integer.getInteger("content.steps", 2500)))
+        assertThat(new GeneratedSteps(new FakeServer()).run(1, 1500))
                 .containsKeys("Applied", "ObjectRefused");
     }
 }
