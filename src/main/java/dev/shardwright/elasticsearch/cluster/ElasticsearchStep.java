@@ -52,7 +52,7 @@ public sealed interface ElasticsearchStep {
     record ClearVotingExclusions(Set<VotingExclusion> known, List<String> ofOthers) implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
-            return switch (api.view()) {
+            return switch (api.currentView()) {
                 case Reply.Failure<ClusterView>(var problem, var message) -> Reply.failure(problem, message);
                 case Reply.Answer<ClusterView>(var view) ->
                     view.votingExclusions().stream()
