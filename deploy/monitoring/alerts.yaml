@@ -50,7 +50,7 @@ spec:
         - alert: NodesMissing
           expr: |-
             max by (namespace, cluster, name) (
-              shardwright_node_plan{state!="Member", intent!="Remove", rule!="Paused"}
+              shardwright_node_plan{state!="Member", intent!="Remove", rule!~"Paused|ShutdownInProgress"}
             ) == 1
           for: 10m
           labels: {severity: warning}

@@ -277,6 +277,18 @@ class AlertsTest {
         run();
     }
 
+    @Test
+    void noneFiresWhileARestartWaitsForMachineLearning() throws IOException, InterruptedException {
+        Map<String, String> series = new TreeMap<>(HEALTHY);
+        series.put(plan("es-data-0", "Restart", "Joining", "ShutdownInProgress"), "1x10 stale");
+        series.put(plan("es-data-0", "Keep", "Starting", "none"), "_x11 1x2 stale");
+        ObjectNode test = test("long shutdown", series);
+        for (int minute = 0; minute <= 15; minute++) {
+            expect(test, minute, List.of());
+        }
+        run();
+    }
+
     /**
      * Restarts twenty nodes one after the other, one every four minutes. This is the worst case: Prometheus never
      * scrapes at a time when all shards are assigned.
