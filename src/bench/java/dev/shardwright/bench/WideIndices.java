@@ -1,5 +1,6 @@
 package dev.shardwright.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.e2e.harness.Cluster;
@@ -9,11 +10,11 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Request;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 
 /** Empty daily indices with large mappings and one replica, and a small index for searches. */
 record WideIndices(int count, int fields) {
@@ -39,18 +40,39 @@ record WideIndices(int count, int fields) {
         elastic.send("PUT", "/" + SEARCHED, "{\"settings\": {\"auto_expand_replicas\": \"0-all\"}}");
         elastic.index(SEARCHED, 100);
         double seconds = FastWaiting.seconds(() -> {
-            createAll(live.clients());
+            createAll(live);
             elastic.awaitGreen(live.pods().size(), Cluster.FORMATION);
         });
         Console.print("  created in %.0f s".formatted(seconds));
     }
 
-    private void createAll(List<ClusterClient> nodes) {
+    private void createAll(LiveCluster live) {
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-            IntStream.range(0, count)
-                    .mapToObj(day -> CompletableFuture.runAsync(() -> create(day, nodes.get(day % nodes.size())), threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            List<CompletableFuture<Void>> parts = new ArrayList<>();
+            for (int i = 0; i < AT_ONCE; i++) {
+                int first = i;
+                List<ClusterClient> nodes = connected(live);
+                parts.add(CompletableFuture.runAsync(() -> createFrom(first, nodes), threads));
+            }
+            parts.forEach(CompletableFuture::join);
+        }
+    }
+
+    /** A client has few connections, and a busy node can need too long for a new one. */
+    private static List<ClusterClient> connected(LiveCluster live) {
+        List<ClusterClient> nodes = live.clients();
+        FastWaiting.until("a connection", () -> nodes.getFirst()
+                .ask(Request.get("/", JsonNode.class, root -> root))
+                .asOptional()
+                .isPresent());
+        return nodes;
+    }
+
+    private void createFrom(int first, List<ClusterClient> nodes) {
+        try {
+            for (int day = first; day < count; day += AT_ONCE) {
+                create(day, nodes.getFirst());
+            }
         } finally {
             nodes.forEach(ClusterClient::close);
         }
