@@ -133,7 +133,8 @@ class KeysEndOrAreReportedTest {
         KeyQuery query = new KeyQuery(UserNames.PREFIX, Set.of("file1"), unwanted, 1500);
         assertThat(cluster.elastic()
                         .send("POST", "/_security/_query/api_key", KeySearch.of(query).toString())
-                        .findValuesAsText("name"))
+                        .path("api_keys"))
+                .extracting(key -> key.path("name").asText())
                 .containsExactly(home.name() + "/second", home.name() + "/third");
     }
 
