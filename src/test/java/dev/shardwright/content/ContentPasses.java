@@ -108,7 +108,7 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
         return Conditions.find(resource, "Ready").orElseThrow();
     }
 
-    private Object aboutData(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+    private Object aboutData(Object unused, Method method, Object[] arguments) throws ReflectiveOperationException {
         return switch (method.getName()) {
             case "contentApi" -> proxy(ContentApi.class, this::aboutContent);
             case "marks" -> Reply.answer(new Outcome.Accepted<>(Map.copyOf(records)));
@@ -117,7 +117,7 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
         };
     }
 
-    private Object aboutContent(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+    private Object aboutContent(Object unused, Method method, Object[] arguments) throws ReflectiveOperationException {
         if (method.getName().equals("deleteObject") && arguments[1].toString().startsWith(SpecRule.OWN_TEMPLATES)) {
             return record(arguments[1].toString().substring(SpecRule.OWN_TEMPLATES.length()), null);
         }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentFinding;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
@@ -23,6 +25,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,9 +77,11 @@ class ClusterContentTest {
         resources = new Resources(namespace);
         // Applied before its cluster, so that the nodes start with the privileges that it needs.
         apply(SETTINGS + OBJECTS);
-        elastic = namespace.apply(manifest).awaitGreen().elastic();
+        Cluster cluster = namespace.apply(manifest).awaitGreen();
+        elastic = cluster.elastic();
 
         everythingIsApplied();
+        eachIndexOfAClusterInUseCanBeAdopted(cluster);
         driftIsRepaired();
         refusalsAreNamedAndTheRestIsApplied();
         aKilledOperatorContinues(operator);
@@ -101,6 +106,33 @@ class ClusterContentTest {
                 .isTrue();
         assertThat(indexSetting("number_of_replicas")).as("from the template").isEqualTo("0");
         elastic.index("shop-000001", 3);
+    }
+
+    private void eachIndexOfAClusterInUseCanBeAdopted(Cluster cluster) {
+        ClusterInUse.fill(cluster);
+        resources.apply("ClusterContent", "in-use", """
+                clusterRef: {name: single}
+                existing: Adopt
+                indices:
+                  %s: {settings: {refresh_interval: 7s}, mappings: {properties: {added: {type: long}}}}
+                  %s: {settings: {refresh_interval: 7s}, aliases: {past: {}}}
+                  %s: {settings: {refresh_interval: 7s}, aliases: {archive: {}}}
+                  %s: {settings: {refresh_interval: 7s}}
+                  %s: {}
+                  .security-7: {}
+                """.formatted(ClusterInUse.SHRUNK, ClusterInUse.HIDDEN, ClusterInUse.CLOSED, ClusterInUse.LOCKED, ClusterInUse.STREAM));
+        resources.await(ClusterContent.class, "in-use", "Ready", "False", "InvalidSpec", LIMIT);
+        ClusterContentStatus status = resources.get(ClusterContent.class, "in-use").getStatus();
+        assertThat(Stream.concat(status.problems().stream(), status.warnings().stream()))
+                .extracting(finding -> finding.reason() + " " + finding.object())
+                .containsExactly(
+                        "InvalidSpec indices/.security-7",
+                        "ObjectRefused indices/" + ClusterInUse.STREAM,
+                        "LeftAlone indices/" + ClusterInUse.CLOSED,
+                        "LeftAlone indices/" + ClusterInUse.LOCKED);
+        assertThat(elastic.get("/" + ClusterInUse.SHRUNK + "," + ClusterInUse.HIDDEN + "/_settings").findValuesAsText("refresh_interval"))
+                .containsExactly("7s", "7s");
+        resources.delete(ClusterContent.class, "in-use", LIMIT);
     }
 
     private void driftIsRepaired() {

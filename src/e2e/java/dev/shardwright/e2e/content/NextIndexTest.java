@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
-import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.content.generated.Server;
 import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterInUse;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.ElasticsearchVersions;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -30,11 +28,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Indices of a ClusterContent through the operator, in a cluster that is in use. */
+/** An application writes through an alias, without retries, while the operator moves it. */
 @EndToEnd
 @Tag("full")
-@DisplayName("The indices of a ClusterContent")
+@DisplayName("From one index to the next")
 class NextIndexTest {
+    private static final String NAME = "shop";
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String FIRST = "goods-1: {mappings: {properties: {price: {type: keyword}}}, aliases: {goods: {}}}";
     private static final String SECOND = "goods-2: {mappings: {properties: {price: {type: long}}}, aliases: {%s}}";
@@ -42,7 +41,7 @@ class NextIndexTest {
     private Resources resources;
     private RealServer server;
 
-    @ParameterizedTest(name = "on Elasticsearch {0}: no write fails on the way to the next index, and each index can be adopted")
+    @ParameterizedTest(name = "on Elasticsearch {0}: no write fails on the way to the next index")
     @ValueSource(ints = {7, 8, 9})
     void story(int major, TestNamespaces namespaces, Operator operator) throws Exception {
         ClusterManifest manifest = ClusterManifest.load("single")
@@ -52,20 +51,18 @@ class NextIndexTest {
         TestNamespace namespace = namespaces.open("next-index-" + major);
         resources = new Resources(namespace);
         // Applied before its cluster, so that the node starts with the privileges that it needs.
-        declare("shop", FIRST);
+        declare(FIRST);
         Cluster cluster = namespace.apply(manifest).awaitGreen();
         String password = namespace.secret(Names.elasticUser(cluster.name()), "password");
         try (RealServer node = RealServer.of(namespace, cluster.pods().getFirst(), password)) {
             server = node;
-            await("shop", "Applied");
+            await("Applied");
             noWriteFailsOnTheWayToTheNextIndex();
             assertThat(namespace.client().v1().events().inNamespace(namespace.name()).list().getItems())
                     .filteredOn(event -> event.getReason().equals("Applying"))
                     .extracting(Event::getType)
                     .containsOnly("Normal");
-            ClusterInUse.fill(cluster);
-            eachIndexCanBeAdopted();
-        }
+            }
     }
 
     /** The steps of the manual. */
@@ -80,17 +77,17 @@ class NextIndexTest {
                 }
             });
             try {
-                declare("shop", FIRST.replace("keyword", "long"));
-                await("shop", "NeedsNewIndex");
-                declare("shop", FIRST + ", " + SECOND.formatted(""));
-                await("shop", "Applied");
+                declare(FIRST.replace("keyword", "long"));
+                await("NeedsNewIndex");
+                declare(FIRST + ", " + SECOND.formatted(""));
+                await("Applied");
                 reindex();
-                declare("shop", SECOND.formatted("goods: {}"));
-                await("shop", "Applied");
+                declare(SECOND.formatted("goods: {}"));
+                await("Applied");
                 reindex();
 
-                declare("shop", "goods-3: {aliases: {goods: {is_write_index: true}}}");
-                await("shop", "Applied");
+                declare("goods-3: {aliases: {goods: {is_write_index: true}}}");
+                await("Applied");
                 int before = written.get();
                 Waiting.until("more writes", LIMIT, written::toString, () -> writer.isDone() || written.get() > before + 10);
             } finally {
@@ -121,36 +118,16 @@ class NextIndexTest {
         return server.get("/" + index + "/_count").path("count").asLong();
     }
 
-    private void eachIndexCanBeAdopted() {
-        String open = "{settings: {refresh_interval: 7s}, mappings: {properties: {added: {type: long}}}}";
-        declare("in-use", String.join(", ",
-                ClusterInUse.SHRUNK + ": " + open,
-                ClusterInUse.HIDDEN + ": {settings: {refresh_interval: 7s}, aliases: {past: {}}}",
-                ClusterInUse.CLOSED + ": {settings: {refresh_interval: 7s}, aliases: {archive: {}}}",
-                ClusterInUse.LOCKED + ": " + open));
-        assertThat(await("in-use", "Applied").warnings())
-                .extracting(warning -> warning.reason() + " " + warning.object())
-                .containsExactly("LeftAlone indices/" + ClusterInUse.CLOSED, "LeftAlone indices/" + ClusterInUse.LOCKED);
-        assertThat(server.get("/" + ClusterInUse.SHRUNK + "," + ClusterInUse.HIDDEN + "/_settings").findValuesAsText("refresh_interval"))
-                .containsExactly("7s", "7s");
-
-        declare("others", ClusterInUse.STREAM + ": {}, .security-7: {}");
-        assertThat(await("others", "InvalidSpec").problems())
-                .extracting(problem -> problem.reason() + " " + problem.object())
-                .containsExactly("InvalidSpec indices/.security-7", "ObjectRefused indices/" + ClusterInUse.STREAM);
+    private void declare(String indices) {
+        resources.apply("ClusterContent", NAME, "clusterRef: {name: single}\nindices: {" + indices + "}\n");
     }
 
-    private void declare(String name, String indices) {
-        resources.apply("ClusterContent", name, "clusterRef: {name: single}\nexisting: Adopt\nindices: {" + indices + "}\n");
-    }
-
-    private ClusterContentStatus await(String name, String reason) {
-        Waiting.until("the status of the spec", LIMIT, () -> resources.state(ClusterContent.class, name, "Ready"), () -> {
-            ClusterContent content = resources.get(ClusterContent.class, name);
+    private void await(String reason) {
+        Waiting.until("the status of the spec", LIMIT, () -> resources.state(ClusterContent.class, NAME, "Ready"), () -> {
+            ClusterContent content = resources.get(ClusterContent.class, NAME);
             return content.getStatus() != null
                     && content.getMetadata().getGeneration().equals(content.getStatus().observedGeneration());
         });
-        resources.await(ClusterContent.class, name, "Ready", reason.equals("Applied") ? "True" : "False", reason, LIMIT);
-        return resources.get(ClusterContent.class, name).getStatus();
+        resources.await(ClusterContent.class, NAME, "Ready", reason.equals("Applied") ? "True" : "False", reason, LIMIT);
     }
 }

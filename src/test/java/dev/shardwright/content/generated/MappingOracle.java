@@ -87,13 +87,18 @@ final class MappingOracle {
         return answer.isAccepted() ? Optional.of(answer.body().at("/template/mappings")) : Optional.empty();
     }
 
-    /** An empty list of templates or an empty _meta is shown only if it was set. */
+    /** An empty list of templates, an empty _meta and the default of subobjects are shown only if they were set at first. */
     private static JsonNode unordered(JsonNode mappings) {
         ObjectNode result = mappings.isObject() ? mappings.deepCopy() : Server.object();
         ObjectNode byName = Server.object();
         result.path(TEMPLATES).forEach(template -> byName.setAll((ObjectNode) template));
         result.set(TEMPLATES, byName);
         result.withObjectProperty("_meta");
+        for (JsonNode object : result.findParents("subobjects")) {
+            if (object.get("subobjects").asBoolean()) {
+                ((ObjectNode) object).remove("subobjects");
+            }
+        }
         return result;
     }
 
