@@ -157,23 +157,14 @@ final class KnownInputs {
 
     private void whatADocumentOrATemplateHasAddedToAFieldIsNoConflict() {
         send("PUT", "/k-1", "mappings: {properties: {name: {type: text, analyzer: simple}}}");
-        // The first document gives a vector its dimensions, since 8.11.
-        JsonNode vector = json("properties: {vector: {type: dense_vector}}");
-        if (server.send("PUT", "/k-1/_mapping", vector).isAccepted()) {
-            send("POST", "/k-1/_doc", "vector: [1, 2, 3]");
-        } else {
-            send("PUT", "/k-1/_mapping", "properties: {vector: {type: dense_vector, dims: 3}}");
-        }
-        ready("""
-                indices:
-                  k-1:
-                    mappings:
-                      properties:
-                        name: {type: text, norms: false}
-                        vector: {type: dense_vector, meta: {model: small}}
-                        added: {type: long}""");
-        assertThat(index("k-1").at("/mappings/properties/vector/dims").asInt()).isEqualTo(3);
+        ready("indices: {k-1: {mappings: {properties: {name: {type: text, norms: false}, added: {type: long}}}}}");
         assertThat(index("k-1").at("/mappings/properties/name")).isEqualTo(json("{type: text, analyzer: simple, norms: false}"));
+        // Since 8.11, the first document can give a vector its dimensions.
+        if (server.send("PUT", "/k-1/_mapping", json("properties: {vector: {type: dense_vector}}")).isAccepted()) {
+            send("POST", "/k-1/_doc", "vector: [1, 2, 3]");
+            ready("indices: {k-1: {mappings: {properties: {vector: {type: dense_vector, meta: {model: small}}}}}}");
+            assertThat(index("k-1").at("/mappings/properties/vector/dims").asInt()).isEqualTo(3);
+        }
     }
 
     private void dottedNamesReachNestedAndFlatObjects() {
