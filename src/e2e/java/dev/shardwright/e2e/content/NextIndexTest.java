@@ -119,7 +119,11 @@ class NextIndexTest {
     }
 
     private void declare(String indices) {
-        resources.apply("ClusterContent", NAME, "clusterRef: {name: single}\nindices: {" + indices + "}\n");
+        resources.apply("ClusterContent", NAME, """
+                clusterRef: {name: single}
+                indexTemplates: {goods: {index_patterns: [goods-*], template: {settings: {number_of_replicas: 0}}}}
+                indices: {%s}
+                """.formatted(indices));
     }
 
     private void await(String reason) {

@@ -75,7 +75,7 @@ final class IndexOracle {
         ObjectNode request = Server.object();
         request.set("settings", body.has("settings") ? body.get("settings") : Server.object());
         if (server.isReal()) {
-            request.set("mappings", MappingOracle.overlay(Server.object(), body.path("mappings")));
+            request.set("mappings", MappingOracle.forCreation(body.path("mappings")));
         }
         if (!AliasOracle.isContradictory(status, name)) {
             assertRefused("/" + name + "?wait_for_active_shards=0", request, after);

@@ -41,6 +41,15 @@ final class MappingOracle {
         return result;
     }
 
+    /** The declared mappings without nulls. Names keep their dots, because a new index gets its body as it is. */
+    static ObjectNode forCreation(JsonNode declared) {
+        ObjectNode result = overlay(Server.object(), declared);
+        if (result.remove("properties") != null) {
+            set(result, "properties", declared.get("properties"));
+        }
+        return result;
+    }
+
     private static void overlayField(ObjectNode parent, String name, JsonNode field) {
         ObjectNode fields = parent.withObjectProperty("properties");
         int dot = name.indexOf('.');
