@@ -354,10 +354,7 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         private void write(ElasticUser user, UserReport report) {
-            boolean wasHibernated = Conditions.find(user, UserReport.READY)
-                    .filter(ConnectionReason.ClusterHibernated::isOf)
-                    .isPresent();
-            if (wasHibernated && link instanceof LinkState.NotSeenYet) {
+            if (Conditions.saysClusterHibernated(user) && link instanceof LinkState.NotSeenYet) {
                 return; // The operator starts or stops, and does not know whether this has changed.
             }
             UserReport shown = report;

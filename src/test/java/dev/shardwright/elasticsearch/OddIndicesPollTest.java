@@ -70,6 +70,13 @@ class OddIndicesPollTest extends OneServerTest {
     }
 
     @Test
+    void settingsOfAFailureStoreThatOnlyTheWholeMetadataHasAreKnown() {
+        indices.add(new Index(".fs-.events-2026.11.22-000001", Kind.HIDDEN, USUAL, "n1", "1"));
+
+        assertThat(details().indices()).hasSize(2);
+    }
+
+    @Test
     void anIndexSettingWithTheValueNullIsAbsent() {
         withSettings(USUAL + ",\"index.routing.allocation.require._id\":null,\"index.auto_expand_replicas\":null,"
                 + "\"index.routing.allocation.include.box\":[\"a\",null,\"b\"]");
@@ -170,7 +177,8 @@ class OddIndicesPollTest extends OneServerTest {
         if (parts.length > 2 && parts[2].equals("_settings")) {
             answerSettings(exchange, selected(parts[1]));
         } else if (path.startsWith("/_cluster/state/") && parts[3].contains("metadata")) {
-            Predicate<Index> named = selected(parts.length > 4 ? parts[4] : "*");
+            Predicate<Index> named =
+ parts.length > 4 ? selected(parts[4]).and(index -> !index.name.startsWith(".fs-")) : index -> true;
             indices.stream().filter(named).map(Index::name).forEach(writtenMappings::add);
             TestServer.send(exchange, 200, state(",\"indices\":" + settings(named)));
         } else {

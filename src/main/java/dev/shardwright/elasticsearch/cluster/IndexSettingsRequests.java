@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The requests of a poll for the settings of indices, and the meaning of their answers. */
 final class IndexSettingsRequests {
@@ -54,9 +55,12 @@ final class IndexSettingsRequests {
         String filter = KEYS.stream()
                 .map(key -> "metadata.indices.*.settings." + key.replace(".", "%5C."))
                 .collect(Collectors.joining(","));
-        return ExactNameClient.parts(names).stream()
-                .map(part -> Request.get(
-                                "/_cluster/state/metadata/" + ExactNameClient.encoded(part)
+        Stream<String> selections = OrdinaryIndices.needWholeMetadata(names)
+                ? Stream.of("")
+                : ExactNameClient.parts(names).stream().map(part -> "/" + ExactNameClient.encoded(part));
+        return selections
+                .map(selection -> Request.get(
+                                "/_cluster/state/metadata" + selection
                                         + "?master_timeout=3s&flat_settings=true&filter_path=metadata.cluster_uuid,"
                                         + filter,
                                 InMetadata.class,

@@ -34,6 +34,11 @@ public final class OrdinaryIndices {
                 + "?master_timeout=3s&flat_settings=true&expand_wildcards=all&ignore_unavailable=true";
     }
 
+    /** A request for the metadata of indices by name leaves out those of a failure store. */
+    public static boolean needWholeMetadata(List<String> indices) {
+        return indices.stream().anyMatch(name -> name.contains(".fs-"));
+    }
+
     public static boolean isBlock(RawError error) {
         return error.is(403, "cluster_block_exception");
     }

@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch.index;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.OrdinaryIndices;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -57,7 +58,7 @@ public final class MetadataReads {
         if (indices.isEmpty()) {
             return Reply.answer(new Accepted<>(List.of()));
         }
-        if (indices.stream().anyMatch(name -> name.contains(".fs-"))) {
+        if (OrdinaryIndices.needWholeMetadata(indices)) {
             return Outcome.map(ofAll(fields, type), List::of);
         }
         Function<List<String>, Request<List<P>>> request = part -> request(
