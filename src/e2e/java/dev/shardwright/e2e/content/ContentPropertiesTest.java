@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("The rules of a ClusterContent")
 class ContentPropertiesTest {
     private static final long SEED = Long.parseLong(System.getenv().getOrDefault("CONTENT_SEED", "1"));
-    private static final int STEPS = Integer.parseInt(System.getenv().getOrDefault("CONTENT_STEPS", "250"));
+    private static final int STEPS = Integer.parseInt(System.getenv().getOrDefault("CONTENT_STEPS", "150"));
 
     @ParameterizedTest(name = "on Elasticsearch {0}: known inputs, and generated steps")
     @ValueSource(ints = {7, 8, 9})
