@@ -115,7 +115,7 @@ final class WatchingSection implements Section {
                     Line.of("restart", "rolling restart", seconds, "s"),
                     Line.of("restart-requests", "requests of the operator during it", requests.size(), ""),
                     Line.of("restart-median", "their duration, median", median, "ms"),
-                    Line.of("restart-longest", "the longest", requests.getFirst().milliseconds(), "ms")
+                    Line.of("restart-longest", "the longest", (double) requests.getFirst().milliseconds(), "ms")
                             .detail(requests.stream().limit(5).toList().toString()));
         }
     }

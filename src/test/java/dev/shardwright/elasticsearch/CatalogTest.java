@@ -54,7 +54,7 @@ class CatalogTest extends OneDataServerTest {
 
         cluster.indices.removeIf(index -> index.name().equals(".kibana_1"));
         cluster.add(".kibana_1", SYSTEM, CLOSED);
-        cluster.version++;
+        cluster.version = 1_000;
         assertComplete();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ObjectReach;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +26,7 @@ class ObjectReachTest {
                 "v1                           | Pod            | {name: a} | {volumes: [{hostPath: {path: /a}}]}     | mounts a folder of a host",
             })
     void namesTheEffect(String version, String kind, String metadata, String spec, String effect) {
-        HasMetadata object = Serialization.unmarshal(
+        HasMetadata object = new KubernetesSerialization().unmarshal(
                 "apiVersion: %s\nkind: %s\nmetadata: %s\nspec: %s".formatted(version, kind, metadata, spec));
 
         assertThat(ObjectReach.beyond("test", object).orElse(null)).isEqualTo(effect);

@@ -1,6 +1,7 @@
 package dev.shardwright.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.shardwright.e2e.harness.ResultsPage;
@@ -105,7 +106,7 @@ class ResultsPageTest {
     static class BrokenStart {
         @BeforeAll
         static void start() {
-            throw new AssertionError("no cluster");
+            fail("no cluster");
         }
 
         @Test
@@ -116,6 +117,7 @@ class ResultsPageTest {
 
     static class BrokenEnd {
         @AfterAll
+        @SuppressWarnings("DoNotCallSuggester") // JUnit calls it, and the page must show an error without a message.
         static void end() {
             throw new IllegalStateException();
         }

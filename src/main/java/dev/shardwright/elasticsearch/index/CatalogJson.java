@@ -199,8 +199,8 @@ final class CatalogJson {
     }
 
     /** The parts of mappings and settings that name something. The filter leaves out the indices without such parts. */
-    record Analysis(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
-        record Metadata(String clusterUuid, Optional<Map<String, JsonNode>> indices) {}
+    record Analysis(Optional<String> stateUuid, Parts metadata) implements MetadataReads.Part {
+        record Parts(String clusterUuid, Optional<Map<String, JsonNode>> indices) {}
 
         Map<String, JsonNode> byIndex() {
             return metadata.indices.orElse(Map.of());

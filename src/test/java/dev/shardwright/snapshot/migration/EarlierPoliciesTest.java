@@ -12,6 +12,7 @@ import dev.shardwright.elasticsearch.content.ContentKind;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.kubernetes.Origin;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -26,7 +27,7 @@ class EarlierPoliciesTest {
     private Migration finished() {
         assertThat(world.run(Duration.ofMinutes(30)).result()).isEqualTo("True Switched");
         Migration migration = world.resource;
-        ObjectNode spec = Serialization.jsonMapper().valueToTree(migration.getSpec());
+        ObjectNode spec = new KubernetesSerialization().convertValue(migration.getSpec(), ObjectNode.class);
         spec.putObject("target").putObject("clusterRef").put("name", "es");
         migration.setSpec(Serialization.unmarshal(spec.toString(), MigrationSpec.class));
         return migration;
