@@ -50,7 +50,10 @@ final class IdleNodes implements AutoCloseable {
                             Figure.text(cpu),
                             searches.size(),
                             Figure.text(searches.get(searches.size() / 2)),
-                            searches.reversed().stream().limit(3).map(Figure::text).collect(Collectors.joining(", ")));
+                            searches.reversed().stream()
+                                    .limit(3)
+                                    .map(Figure::text)
+                                    .collect(Collectors.joining(", ")));
         }
     }
 
@@ -131,7 +134,8 @@ final class IdleNodes implements AutoCloseable {
         return nodes.stream()
                 .map(node -> get(node, "/_nodes/_local/stats/process").required("nodes"))
                 .flatMap(JsonNode::valueStream)
-                .mapToDouble(node -> node.requiredAt("/process/cpu/total_in_millis").asLong() / 1000.0)
+                .mapToDouble(
+                        node -> node.requiredAt("/process/cpu/total_in_millis").asLong() / 1000.0)
                 .sum();
     }
 

@@ -124,7 +124,9 @@ final class LargeCluster extends EsAnswers {
                         .formatted(joined(indices, i -> "{\"name\":\"" + index(i) + "\",\"attributes\":[\"open\"]}")));
             case "/_cluster/state/version,blocks,routing_table" ->
                 ok("{\"state_uuid\":\"state-%d\",\"routing_table\":{\"indices\":%s}}"
-                        .formatted(version, byIndex(i -> "{\"shards\":{\"0\":[{\"primary\":true},{\"primary\":false}]}}")));
+                        .formatted(
+                                version,
+                                byIndex(i -> "{\"shards\":{\"0\":[{\"primary\":true},{\"primary\":false}]}}")));
             case "/*,-.*/_alias" -> ok(byIndex(i -> "{\"aliases\":{}}"));
             case "/_nodes/stats/indices/store" -> ok(sizes(shardsByNode()));
             default -> super.to(method, uri, body);

@@ -86,7 +86,9 @@ final class RequestTimes implements AutoCloseable {
                 open.put(received.group(1), new Received(received.group(2) + " " + received.group(3), time(line)));
             } else if (sent.find() && open.containsKey(sent.group(1))) {
                 Received request = open.remove(sent.group(1));
-                timed.add(new Timed(request.request, Duration.between(request.at, time(line)).toMillis()));
+                timed.add(new Timed(
+                        request.request,
+                        Duration.between(request.at, time(line)).toMillis()));
             }
         }
         return timed;

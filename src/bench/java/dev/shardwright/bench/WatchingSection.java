@@ -65,8 +65,9 @@ final class WatchingSection implements Section {
             Installation installation, IntConsumer scaleOperator, LiveCluster live, OtherKinds others) {
         try (IdleNodes nodes = new IdleNodes(live)) {
             OperatorEndpoint operator = installation.endpoint();
-            IdleNodes.Period withAll =
-                    nodes.measure("with all kinds", () -> operator.scrape(live.cluster().namespace().name()));
+            IdleNodes.Period withAll = nodes.measure(
+                    "with all kinds",
+                    () -> operator.scrape(live.cluster().namespace().name()));
             IdleNodes.Period without;
             scaleOperator.accept(0);
             try {
@@ -115,7 +116,11 @@ final class WatchingSection implements Section {
                     Line.of("restart", "rolling restart", seconds, "s"),
                     Line.of("restart-requests", "requests of the operator during it", requests.size(), ""),
                     Line.of("restart-median", "their duration, median", median, "ms"),
-                    Line.of("restart-longest", "the longest", (double) requests.getFirst().milliseconds(), "ms")
+                    Line.of(
+                                    "restart-longest",
+                                    "the longest",
+                                    (double) requests.getFirst().milliseconds(),
+                                    "ms")
                             .detail(requests.stream().limit(5).toList().toString()));
         }
     }

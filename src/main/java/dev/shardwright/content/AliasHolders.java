@@ -1,8 +1,8 @@
 package dev.shardwright.content;
 
-import dev.shardwright.api.content.ClusterContentSpec.Existing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.shardwright.api.content.ClusterContentSpec.Existing;
 import dev.shardwright.elasticsearch.content.AliasedIndex;
 import java.math.BigInteger;
 import java.util.Comparator;
@@ -51,7 +51,8 @@ record AliasHolders(OwnerRule owners, Declared declared, Observed.Indices indice
     /** Whether the spec declares the alias on another index, too. */
     boolean isShared(String index, String alias) {
         return declared.in(Section.Indices).keySet().stream()
-                .anyMatch(other -> !other.equals(index) && !declaration(other, alias).isMissingNode());
+                .anyMatch(other ->
+                        !other.equals(index) && !declaration(other, alias).isMissingNode());
     }
 
     JsonNode declaration(String index, String alias) {
@@ -89,9 +90,9 @@ record AliasHolders(OwnerRule owners, Declared declared, Observed.Indices indice
 
     /** A later index of the same series, to which the alias has rolled over. A higher number alone does not show that. */
     Optional<String> successor(String index, String alias) {
-        boolean hasRolledOver = all(alias).stream()
-                        .anyMatch(holder -> past(holder).rolledOver().contains(alias))
-                || past(index).rolledOver().contains(alias);
+        boolean hasRolledOver =
+                all(alias).stream().anyMatch(holder -> past(holder).rolledOver().contains(alias))
+                        || past(index).rolledOver().contains(alias);
         return undeclared(index, alias).stream()
                 .filter(later -> follows(later, index) && mark(later).isEmpty())
                 .filter(later -> hasRolledOver

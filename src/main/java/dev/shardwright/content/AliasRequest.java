@@ -10,13 +10,15 @@ import java.util.TreeMap;
 record AliasRequest(String alias, List<Change> changes) {
     AliasRequest {
         changes = changes.stream()
-                .filter(change -> change.write() instanceof Change.PutAlias put && put.alias().equals(alias))
+                .filter(change -> change.write() instanceof Change.PutAlias put
+                        && put.alias().equals(alias))
                 .toList();
     }
 
     /** The indices that take the alias or its writes from another one. They must be able to serve. */
     List<ObjectId> targets() {
-        boolean givesUpWrites = changes.stream().anyMatch(change -> AliasDefinition.isReadOnly(put(change).body()));
+        boolean givesUpWrites = changes.stream()
+                .anyMatch(change -> AliasDefinition.isReadOnly(put(change).body()));
         return changes.stream()
                 .filter(change -> put(change).changesOthers()
                         || (AliasDefinition.isWriteIndex(put(change).body())
@@ -39,12 +41,15 @@ record AliasRequest(String alias, List<Change> changes) {
         changes.forEach(change -> put(change)
                 .demoted()
                 .forEach((index, stored) -> options.put(
-                        index, options.getOrDefault(index, stored).deepCopy().put(AliasDefinition.WRITE_INDEX, false))));
+                        index,
+                        options.getOrDefault(index, stored).deepCopy().put(AliasDefinition.WRITE_INDEX, false))));
         return options;
     }
 
     List<String> leaving() {
-        return changes.stream().flatMap(change -> put(change).leaving().stream()).toList();
+        return changes.stream()
+                .flatMap(change -> put(change).leaving().stream())
+                .toList();
     }
 
     private static Change.PutAlias put(Change change) {

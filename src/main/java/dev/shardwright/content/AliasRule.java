@@ -48,13 +48,15 @@ record AliasRule(AliasHolders holders) {
     }
 
     boolean isAnyInUse(JsonNode aliases) {
-        return aliases.propertyStream().anyMatch(alias -> !holders.all(alias.getKey()).isEmpty());
+        return aliases.propertyStream()
+                .anyMatch(alias -> !holders.all(alias.getKey()).isEmpty());
     }
 
     /** Why an absent index is not created; empty if none of its aliases has rolled over. */
     Optional<String> rolledOver(String index, JsonNode aliases) {
         return aliases.propertyStream()
-                .flatMap(alias -> holders.successor(index, alias.getKey())
+                .flatMap(alias -> holders
+                        .successor(index, alias.getKey())
                         .map(later -> "it is not created, because its alias %s has rolled over to %s"
                                 .formatted(alias.getKey(), later))
                         .stream())
@@ -71,12 +73,13 @@ record AliasRule(AliasHolders holders) {
                 continue;
             }
             start.notes().add(AWAITS + alias);
-            arrival(id.name(), alias, options, known.seen().contains(TAKES + alias)).ifPresent(put -> {
-                start.later().add(put);
-                if (put.changesOthers()) {
-                    start.notes().add(TAKES + alias);
-                }
-            });
+            arrival(id.name(), alias, options, known.seen().contains(TAKES + alias))
+                    .ifPresent(put -> {
+                        start.later().add(put);
+                        if (put.changesOthers()) {
+                            start.notes().add(TAKES + alias);
+                        }
+                    });
         }
         return start;
     }
@@ -142,7 +145,7 @@ record AliasRule(AliasHolders holders) {
     private Optional<Change.PutAlias> arrival(String index, String alias, ObjectNode options, boolean takes) {
         JsonNode stored = holders.stored(index, alias);
         List<String> others = holders.others(index, alias);
-        
+
         boolean replacesOne = others.size() == 1
                 && holders.undeclared(index, alias).equals(others)
                 && !holders.isShared(index, alias)
@@ -151,7 +154,7 @@ record AliasRule(AliasHolders holders) {
             String from = others.getFirst();
             JsonNode theirs = holders.stored(from, alias);
             if (holders.mayTake(index, alias, from, takes)) {
-                
+
                 ObjectNode body = AliasDefinition.merged(stored.isObject() ? stored : theirs, options);
                 return Optional.of(new Change.PutAlias(alias, body, List.of(from), Map.of()));
             }
@@ -204,7 +207,6 @@ record AliasRule(AliasHolders holders) {
 
     private boolean lacksWriteIndex(String alias) {
         List<String> all = holders.all(alias);
-        return all.size() > 1
-                && all.stream().noneMatch(index -> holders.mayBeWriteIndex(index, alias));
+        return all.size() > 1 && all.stream().noneMatch(index -> holders.mayBeWriteIndex(index, alias));
     }
 }

@@ -27,7 +27,8 @@ record ContentReader(TargetCluster cluster) {
     }
 
     private static Stream<ObjectId> ids(Declared declared, ContentRecord record) {
-        return Stream.concat(declared.bodies().keySet().stream(), record.ids().stream()).distinct();
+        return Stream.concat(declared.bodies().keySet().stream(), record.ids().stream())
+                .distinct();
     }
 
     /** An earlier observation, in which these sections are read again. */
@@ -38,7 +39,8 @@ record ContentReader(TargetCluster cluster) {
         Observed.Indices indices = before.indices();
         for (Section section : sections) {
             if (section == Section.Settings) {
-                StoredSettings settings = cluster.require(api -> api.contentApi().clusterSettings());
+                StoredSettings settings =
+                        cluster.require(api -> api.contentApi().clusterSettings());
                 objects.put(section, settings.persistent());
                 temporary = settings.temporary();
             } else if (section == Section.Indices) {
@@ -48,7 +50,8 @@ record ContentReader(TargetCluster cluster) {
                         .filter(id -> id.section() == section)
                         .map(ObjectId::name)
                         .toList();
-                switch (cluster.ask(api -> api.contentApi().objects(section.kind().orElseThrow(), names))) {
+                switch (cluster.ask(
+                        api -> api.contentApi().objects(section.kind().orElseThrow(), names))) {
                     case Outcome.Accepted<Optional<Map<String, JsonNode>>>(var all) -> {
                         objects.put(section, all.orElse(Map.of()));
                         if (all.isEmpty()) {

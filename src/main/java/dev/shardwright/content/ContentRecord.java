@@ -69,7 +69,10 @@ record ContentRecord(
         }
 
         Entry noting(List<String> notes) {
-            List<String> all = Stream.concat(seen.stream(), notes.stream()).distinct().sorted().toList();
+            List<String> all = Stream.concat(seen.stream(), notes.stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
             return new Entry(spec, answer, tombstone, all, sent);
         }
 

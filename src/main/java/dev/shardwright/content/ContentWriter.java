@@ -130,7 +130,8 @@ final class ContentWriter {
                 return; // the next attempt moves it
             }
             if (primaries == Primaries.Unassigned) {
-                problem = Optional.of(request.waitsFor(target, "has all primary shards. See GET _cluster/allocation/explain"));
+                problem = Optional.of(
+                        request.waitsFor(target, "has all primary shards. See GET _cluster/allocation/explain"));
                 break;
             }
         }
@@ -143,7 +144,10 @@ final class ContentWriter {
             return;
         }
         for (Change change : request.changes()) {
-            failures.putIfAbsent(change.id(), new Finding(change.id(), problem.get().reason(), problem.get().message()));
+            failures.putIfAbsent(
+                    change.id(),
+                    new Finding(
+                            change.id(), problem.get().reason(), problem.get().message()));
         }
         failed.addAll(request.changes());
     }
@@ -171,7 +175,8 @@ final class ContentWriter {
             case Change.CreateIndex create -> ask(api -> api.createIndex(name, create.body()));
             case Change.PutMappings(var mappings) -> ask(api -> api.putMappings(name, mappings));
             case Change.SetIndexSettings(var settings) -> setIndexSettings(change.id(), settings);
-            case Change.PutAlias unused -> throw new IllegalArgumentException("the changes of an alias are sent together");
+            case Change.PutAlias unused ->
+                throw new IllegalArgumentException("the changes of an alias are sent together");
             case Change.SetSetting unused -> throw new IllegalArgumentException("settings are sent together");
         };
     }

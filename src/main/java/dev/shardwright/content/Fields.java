@@ -44,7 +44,8 @@ final class Fields {
         }
         ObjectNode parameters = Bodies.empty();
         field.propertyStream()
-                .filter(part -> !part.getKey().equals(CHILDREN) || !part.getValue().isObject())
+                .filter(part ->
+                        !part.getKey().equals(CHILDREN) || !part.getValue().isObject())
                 .forEach(part -> parameters.set(part.getKey(), part.getValue()));
         return parameters;
     }
@@ -67,7 +68,10 @@ final class Fields {
     /** Whether it says nothing but that it has fields. */
     boolean isOnlyParent(String path) {
         String next = byPath.ceilingKey(path + ".");
-        return next != null && next.startsWith(path + ".") && at(path).size() == 1 && type(at(path)).equals(OBJECT);
+        return next != null
+                && next.startsWith(path + ".")
+                && at(path).size() == 1
+                && type(at(path)).equals(OBJECT);
     }
 
     static String type(JsonNode field) {

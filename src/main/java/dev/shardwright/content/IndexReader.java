@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, ContentRecord record) {
 
     Observed.Indices read() {
-        List<String> aliases = declared.keySet().stream().flatMap(this::aliasesOf).distinct().toList();
+        List<String> aliases =
+                declared.keySet().stream().flatMap(this::aliasesOf).distinct().toList();
         Map<String, StoredIndex> existing = existing(!aliases.isEmpty());
         List<String> undecided = declared.keySet().stream()
                 .filter(name -> !existing.containsKey(name) && IndexRule.isUndecided(declared.get(name), entry(name)))
@@ -71,7 +72,8 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
     }
 
     /** Returns false if it has only the options of the declared indices. One blocked index makes the request fail. */
-    private boolean readOptions(List<String> indices, List<String> aliases, Map<String, Map<String, JsonNode>> options) {
+    private boolean readOptions(
+            List<String> indices, List<String> aliases, Map<String, Map<String, JsonNode>> options) {
         List<String> names = Stream.concat(indices.stream(), aliases.stream()).toList();
         Optional<Map<String, Map<String, JsonNode>>> all = unlessRefused(api -> api.visibleAliasesOf(names))
                 .filter(found -> found.keySet().containsAll(indices));

@@ -67,7 +67,8 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
         }
         Entry before = known.isApplied() ? known : Entry.APPLIED.noting(AliasRule.pending(known));
         if (!index.isAccessible()) {
-            return outOfReach(id, before, ContentReason.LeftAlone, "it is closed, or its metadata is blocked" + LEFT_ALONE);
+            return outOfReach(
+                    id, before, ContentReason.LeftAlone, "it is closed, or its metadata is blocked" + LEFT_ALONE);
         }
         // A ClusterContent has created it, and no record shows what it has had: for example, it is from a snapshot.
         boolean hasUnknownPast = mark.isPresent()

@@ -66,7 +66,8 @@ final class IndexSettingRule {
         return !declared.isNull()
                 && wanted.size() == has.size()
                 && IntStream.range(0, has.size())
-                        .allMatch(i -> wanted.get(i).equals(has.get(i)) || Bodies.isSameNumber(wanted.get(i), has.get(i)));
+                        .allMatch(i ->
+                                wanted.get(i).equals(has.get(i)) || Bodies.isSameNumber(wanted.get(i), has.get(i)));
     }
 
     /** Elasticsearch reads a list also from a text with commas. */

@@ -41,7 +41,8 @@ final class MappingRule {
         boolean wasAccepted = !answer.isEmpty() && answer.equals(EarlierMappingDigest.of(declared, stored));
         MappingRule rule = new MappingRule(changes, wasAccepted);
         Optional<String> conflict = rule.compareFields(new Fields(declared), new Fields(stored));
-        if (declared.at("/_source/enabled").asBoolean(false) && !stored.at("/_source/enabled").asBoolean(true)) {
+        if (declared.at("/_source/enabled").asBoolean(false)
+                && !stored.at("/_source/enabled").asBoolean(true)) {
             conflict = Optional.of("_source.enabled cannot become true again");
         }
         if (conflict.isPresent()) {
@@ -86,15 +87,21 @@ final class MappingRule {
     /** Some kinds of objects can become others, so Elasticsearch decides about them. */
     private static Optional<String> otherType(String path, JsonNode wanted, JsonNode has) {
         boolean areObjects = Fields.canHaveFields(wanted) && Fields.canHaveFields(has);
-        if (wanted.hasNonNull(TYPE) && has.has(TYPE) && !areObjects && !Fields.type(wanted).equals(Fields.type(has))) {
+        if (wanted.hasNonNull(TYPE)
+                && has.has(TYPE)
+                && !areObjects
+                && !Fields.type(wanted).equals(Fields.type(has))) {
             return Optional.of("the field %s has the type %s, and cannot get the type %s"
                     .formatted(path, Fields.type(has), Fields.type(wanted)));
         }
         return wanted.path(MULTI_FIELDS)
                 .propertyStream()
-                .flatMap(multi -> otherType(
-                        path + "." + multi.getKey(), multi.getValue(), has.path(MULTI_FIELDS).path(multi.getKey()))
-                        .stream())
+                .flatMap(
+                        multi -> otherType(
+                                path + "." + multi.getKey(),
+                                multi.getValue(),
+                                has.path(MULTI_FIELDS).path(multi.getKey()))
+                                .stream())
                 .findFirst();
     }
 

@@ -81,7 +81,8 @@ record PolicyAccess(Declared declared, List<Finding> warnings) {
     private static Map<String, Set<String>> indicesByPolicy(Declared spec) {
         Map<String, Set<String>> indices = new TreeMap<>();
         spec.in(Section.Indices).forEach((name, body) -> policyIn(body)
-                .ifPresent(policy -> indices.computeIfAbsent(policy, unused -> new TreeSet<>()).add(name)));
+                .ifPresent(policy -> indices.computeIfAbsent(policy, unused -> new TreeSet<>())
+                        .add(name)));
         Map<String, JsonNode> components = spec.in(Section.Components);
         for (JsonNode template : spec.in(Section.Templates).values()) {
             Stream<JsonNode> parts = template.path("composed_of")

@@ -17,8 +17,6 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
     /** Instead of the digest of the answer, for a setting that Elasticsearch accepts and does not show. */
     private static final String HIDDEN = "hidden";
 
-    
-
     Decision declared(ObjectId id, JsonNode value) {
         Optional<JsonNode> stored = observed.find(id);
         Optional<Entry> before = owners.own().entry(id);

@@ -207,7 +207,8 @@ final class ClusterUsers implements AutoCloseable {
             Optional<Finding> unsaved = update(stored.trust());
             if (realm.isEmpty()) {
                 if (accounts.keysToEnd().isPresent()) {
-                    sweep.cannotRun("The operator knows no node of the cluster: see the conditions of the ElasticCluster");
+                    sweep.cannotRun(
+                            "The operator knows no node of the cluster: see the conditions of the ElasticCluster");
                 }
                 reportKeys();
                 reportWithoutNodes(unsaved);

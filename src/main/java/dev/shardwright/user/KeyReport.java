@@ -22,7 +22,8 @@ final class KeyReport {
     /** @param overdue the message about keys that may be valid; empty if there are none */
     void write(ElasticCluster cluster, Optional<String> overdue, Instant now) {
         objects.setKeysOverdue(cluster, overdue.isPresent());
-        if (overdue.isPresent() && warned.filter(at -> now.isBefore(at.plus(AGAIN))).isEmpty()) {
+        if (overdue.isPresent()
+                && warned.filter(at -> now.isBefore(at.plus(AGAIN))).isEmpty()) {
             objects.writeEvent(cluster, EventWriter.Type.Warning, UserReason.KeysNotEnded, overdue.get());
             warned = Optional.of(now);
         } else if (overdue.isEmpty() && warned.isPresent()) {

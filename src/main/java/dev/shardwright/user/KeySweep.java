@@ -121,8 +121,8 @@ final class KeySweep {
         int delivered = accounts.byName().values().stream()
                 .mapToInt(account -> KeyRule.delivered(account).size())
                 .sum();
-        KeyScan scan = new KeyScan(
-                now, delivered + (last.filter(KeySweep::hasMore).isPresent() ? ROOM_TO_END_MANY : ROOM));
+        KeyScan scan =
+                new KeyScan(now, delivered + (last.filter(KeySweep::hasMore).isPresent() ? ROOM_TO_END_MANY : ROOM));
         last = Optional.of(scan);
         scannedFor = Map.copyOf(accounts.byName());
         generation = cluster.getMetadata().getGeneration();
@@ -142,7 +142,10 @@ final class KeySweep {
             owners.addAll(scan.left());
         }
         if (scan.failure().isPresent() && cause.isEmpty()) {
-            LOG.info("API keys of {}: {}", ResourceID.fromResource(cluster), scan.failure().get());
+            LOG.info(
+                    "API keys of {}: {}",
+                    ResourceID.fromResource(cluster),
+                    scan.failure().get());
         }
         if (scan.isOver() || scan.failure().isPresent()) {
             cause = scan.failure().orElse("");

@@ -58,7 +58,11 @@ final class KubernetesUserObjects implements UserObjects {
 
     /** Creates the caches; the framework starts them. */
     KubernetesUserObjects(
-            KubernetesClient client, InstantSource clock, ClusterLink link, Realms realms, EventSourceContext<ElasticUser> context) {
+            KubernetesClient client,
+            InstantSource clock,
+            ClusterLink link,
+            Realms realms,
+            EventSourceContext<ElasticUser> context) {
         this.client = client;
         this.clock = clock;
         this.link = link;

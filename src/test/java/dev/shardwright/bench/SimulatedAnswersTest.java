@@ -94,7 +94,9 @@ class SimulatedAnswersTest {
             assertThat(value(api.health()).activeShards()).isEqualTo(shards.size());
             assertThat(value(api.view()).masterNodeName()).contains("large-master-0");
             assertThat(value(api.stateVersion())).isPresent();
-            assertThat(value(api.indices(shards.stream().map(ShardCopy::index).distinct().toList()))).hasSize(indices);
+            assertThat(value(api.indices(
+                            shards.stream().map(ShardCopy::index).distinct().toList())))
+                    .hasSize(indices);
             assertThat(value(api.versions())).hasSameSizeAs(PODS);
             assertThat(value(api.shardSizes())).hasSameSizeAs(shards);
             assertThat(value(api.shutdowns())).isInstanceOf(Shutdowns.Registered.class);

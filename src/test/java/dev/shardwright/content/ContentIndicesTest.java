@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The indices of a ClusterContent, and what it leaves to restores, rollovers and lifecycles. */
 class ContentIndicesTest {
-    private static final String PRODUCTS =
-            "indices: {p: {settings: {refresh_interval: 5s}}}";
+    private static final String PRODUCTS = "indices: {p: {settings: {refresh_interval: 5s}}}";
 
     private static ContentWorld applied(String spec) {
         ContentWorld world = new ContentWorld(spec);
@@ -38,24 +37,20 @@ class ContentIndicesTest {
                     settings: {index: {refresh_interval: 9s}}
                     aliases: {products: {routing: 1}}
                 """).settle())
-                .containsExactly(
-                        "settings of p {index.refresh_interval=\"9s\"}", "alias products of p");
+                .containsExactly("settings of p {index.refresh_interval=\"9s\"}", "alias products of p");
         world.assertIdle();
     }
 
     @Test
     void repairsSettingsAndAliases() {
-        ContentWorld world = applied(
-                "indices: {p: {settings: {refresh_interval: 5s},  aliases: {a: {}, b: {filter: {x: 1}}}}}");
+        ContentWorld world =
+                applied("indices: {p: {settings: {refresh_interval: 5s},  aliases: {a: {}, b: {filter: {x: 1}}}}}");
         FakeContent.Index index = world.content.indices.get("p");
         index.set("index.refresh_interval", "-1");
         index.aliases.remove("a");
         index.aliases.put("b", json("{}"));
         assertThat(world.settle())
-                .containsExactly(
-                        "settings of p {index.refresh_interval=\"5s\"}",
-                        "alias a of p",
-                        "alias b of p");
+                .containsExactly("settings of p {index.refresh_interval=\"5s\"}", "alias a of p", "alias b of p");
         assertThat(world.events.getLast()).isEqualTo("DriftRepaired Update: indices/p");
     }
 
@@ -77,9 +72,11 @@ class ContentIndicesTest {
     void aSettingThatWasAcceptedAndStillDiffersIsAProblemAndIsNotSentAgain() {
         ContentWorld world = applied(PRODUCTS);
         world.content.persistent.put("c", TextNode.valueOf("7"));
-        world.operator.before("openIndexSettings", () -> world.content.indices.get("p").set("index.refresh_interval", "5s"));
+        world.operator.before(
+                "openIndexSettings", () -> world.content.indices.get("p").set("index.refresh_interval", "5s"));
         world.operator.before("clusterSettings", () -> world.content.persistent.put("c", TextNode.valueOf("7")));
-        assertThat(world.edit(PRODUCTS.replace("5s", "9s") + "\nclusterSettings: {c: 8}\nexisting: Adopt").settle())
+        assertThat(world.edit(PRODUCTS.replace("5s", "9s") + "\nclusterSettings: {c: 8}\nexisting: Adopt")
+                        .settle())
                 .hasSize(2);
         assertThat(world.problems()).containsExactly("NotInEffect clusterSettings/c", "NotInEffect indices/p");
         assertThat(world.status().problems().getLast().message())

@@ -99,10 +99,12 @@ class ContentSimulationTest {
     @CsvSource({"KilledBefore, {}", "KilledAfter, {}", "KilledAfter, {is_write_index: true}"})
     void killedAtEachRequestItStillMovesTheAliasOfAnAdoptedIndex(RequestOutcome how, String options) {
         for (int request = 1; ; request++) {
-            ContentWorld world = new ContentWorld("existing: Adopt\nindices: {goods-1: {aliases: {goods: %s}}}".formatted(options));
+            ContentWorld world =
+                    new ContentWorld("existing: Adopt\nindices: {goods-1: {aliases: {goods: %s}}}".formatted(options));
             world.content.indices.put("goods-1", new FakeContent.Index());
             world.settle();
-            boolean wasKilled = killAt(world.edit("indices: {goods-2: {aliases: {goods: %s}}}".formatted(options)), request, how);
+            boolean wasKilled =
+                    killAt(world.edit("indices: {goods-2: {aliases: {goods: %s}}}".formatted(options)), request, how);
             world.comeBack().settle();
             assertThat(world.content.writes)
                     .as("request %d", request)

@@ -42,7 +42,10 @@ class PolicyAccessTest {
 
         assertThat(world.settle()).isNotEmpty().doesNotContain(PUT);
         assertThat(world.problems()).contains("PrivilegeMissing lifecyclePolicies/hot");
-        assertThat(world.state()).startsWith("Ready=False Stalled").contains("logs-").doesNotContain("other-");
+        assertThat(world.state())
+                .startsWith("Ready=False Stalled")
+                .contains("logs-")
+                .doesNotContain("other-");
         world.assertIdle();
 
         world.content.manages = pattern -> pattern.startsWith("logs");

@@ -26,9 +26,8 @@ class BlockedRequestsTest extends OneServerTest {
     @Test
     void missingPermissionIsStillAFailure() {
         refuses("security_exception", "action [cluster:admin/shutdown/get] is unauthorized");
-        assertThat(api.shutdowns())
-                .isInstanceOfSatisfying(Reply.Failure.class, failure -> assertThat(failure.problem())
-                        .isEqualTo(FailureKind.FORBIDDEN));
+        assertThat(api.shutdowns()).isInstanceOfSatisfying(Reply.Failure.class, failure -> assertThat(failure.problem())
+                .isEqualTo(FailureKind.FORBIDDEN));
     }
 
     @ParameterizedTest

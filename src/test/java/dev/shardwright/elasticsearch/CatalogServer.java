@@ -84,7 +84,8 @@ final class CatalogServer implements TestServer.Answer {
     private List<Index> matching(String expressions) {
         List<Index> included = new ArrayList<>();
         for (String expression : expressions.split(",", -1)) {
-            String pattern = expression.replaceFirst("^-", "").replace(".", "\\.").replace("*", ".*");
+            String pattern =
+                    expression.replaceFirst("^-", "").replace(".", "\\.").replace("*", ".*");
             List<Index> matches =
                     seen().filter(index -> index.name.matches(pattern)).toList();
             included.removeAll(matches);

@@ -40,7 +40,12 @@ class CatalogTest extends OneDataServerTest {
         assertThat(cluster.serialized).isEmpty();
         assertThat(api.dataStreams().asOptional().orElseThrow())
                 .contains(new DataStreamInfo(
-                        "logs", List.of(".ds-logs-1", "partial-.ds-logs-2"), List.of(".fs-logs-3"), false, false, true));
+                        "logs",
+                        List.of(".ds-logs-1", "partial-.ds-logs-2"),
+                        List.of(".fs-logs-3"),
+                        false,
+                        false,
+                        true));
     }
 
     @Test
@@ -124,7 +129,8 @@ class CatalogTest extends OneDataServerTest {
                 .map(alias -> alias.index() + " " + alias.known())
                 .containsExactlyInAnyOrderElementsOf(cluster.indices.stream()
                         .filter(index -> index.stream().isEmpty())
-                        .map(index -> index.name() + " " + !(index.is(SYSTEM) || index.is(UNSEEN) || index.is(METADATA_BLOCK)))
+                        .map(index -> index.name() + " "
+                                + !(index.is(SYSTEM) || index.is(UNSEEN) || index.is(METADATA_BLOCK)))
                         .toList());
     }
 }

@@ -65,7 +65,11 @@ class HttpContentTest extends OneDataServerTest {
     @Test
     void theBodyOfAnAliasCannotNameOtherIndices() {
         server.answers(200, "{\"acknowledged\":true}");
-        ObjectNode options = JsonNodeFactory.instance.objectNode().put("indices", "*").put("index", "*").put("routing", "1");
+        ObjectNode options = JsonNodeFactory.instance
+                .objectNode()
+                .put("indices", "*")
+                .put("index", "*")
+                .put("routing", "1");
         acceptedValue(content().changeAlias("b", Map.of("a", options), List.of("old")));
         assertThat(server.sent()).containsExactly("""
                 POST /_aliases?master_timeout=20s {"actions":[{"remove":{"index":"old","alias":"b"}},\
@@ -84,16 +88,21 @@ class HttpContentTest extends OneDataServerTest {
             """)
     void asksOnlyForTheDeclaredObjects(ContentKind kind, String names, String paths) {
         server.answers(404, "{}");
-        assertThat(acceptedValue(content().objects(kind, List.of(names.split(" ", -1))))).contains(Map.of());
-        assertThat(server.sent()).containsExactlyElementsOf(
-                Stream.of(paths.split(" ", -1)).map(path -> "GET " + path + " ").toList());
+        assertThat(acceptedValue(content().objects(kind, List.of(names.split(" ", -1)))))
+                .contains(Map.of());
+        assertThat(server.sent())
+                .containsExactlyElementsOf(Stream.of(paths.split(" ", -1))
+                        .map(path -> "GET " + path + " ")
+                        .toList());
     }
 
     @Test
     void somethingElseThatIsMissingDoesNotMeanThatAnObjectIsGone() {
         server.answers(404, "{\"error\":{\"type\":\"index_not_found_exception\",\"reason\":\"no such index\"}}");
-        assertThat(errorOf(content().objects(ContentKind.Pipeline, NAMES)).status()).isEqualTo(404);
-        assertThat(errorOf(content().deleteObject(ContentKind.Role, "a")).status()).isEqualTo(404);
+        assertThat(errorOf(content().objects(ContentKind.Pipeline, NAMES)).status())
+                .isEqualTo(404);
+        assertThat(errorOf(content().deleteObject(ContentKind.Role, "a")).status())
+                .isEqualTo(404);
     }
 
     @Test
@@ -171,7 +180,8 @@ class HttpContentTest extends OneDataServerTest {
     @Test
     void partsOfTheWrongTypeAreNotUsed() {
         server.answers(200, "{\"a\":1}");
-        assertThat(failure(content().objects(ContentKind.Role, NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
+        assertThat(failure(content().objects(ContentKind.Role, NAMES)).problem())
+                .isEqualTo(FailureKind.MALFORMED);
         assertThat(failure(content().aliasesOf(NAMES)).problem()).isEqualTo(FailureKind.MALFORMED);
         server.answers(
                 200,

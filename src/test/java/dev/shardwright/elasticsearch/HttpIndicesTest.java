@@ -147,8 +147,8 @@ class HttpIndicesTest extends OneDataServerTest {
 
     @Test
     void parsesFeatures() {
-        server.answers(exchange -> TestServer.send(
-                exchange, 200, isForPolicies() ? "{\"logs\":{\"version\":1}}" : IndexAnswers.FEATURES));
+        server.answers(exchange ->
+                TestServer.send(exchange, 200, isForPolicies() ? "{\"logs\":{\"version\":1}}" : IndexAnswers.FEATURES));
         ClusterFeatures features = api.features().asOptional().orElseThrow();
         assertThat(features.plugins()).containsExactly("analysis-icu");
         assertThat(features.lifecyclePolicies()).contains(Set.of("logs"));
@@ -162,9 +162,10 @@ class HttpIndicesTest extends OneDataServerTest {
     @Test
     void aUserWhoMayNotReadPoliciesGetsTheirNamesFromTheClusterState() {
         String refusal = DetailAnswers.error("security_exception", "no permission", 403);
-        server.answers(exchange ->
-                TestServer.send(exchange, isForPolicies() ? 403 : 200, isForPolicies() ? refusal : IndexAnswers.FEATURES));
-        assertThat(api.features().asOptional().orElseThrow().lifecyclePolicies()).contains(Set.of("logs"));
+        server.answers(exchange -> TestServer.send(
+                exchange, isForPolicies() ? 403 : 200, isForPolicies() ? refusal : IndexAnswers.FEATURES));
+        assertThat(api.features().asOptional().orElseThrow().lifecyclePolicies())
+                .contains(Set.of("logs"));
     }
 
     private boolean isForPolicies() {

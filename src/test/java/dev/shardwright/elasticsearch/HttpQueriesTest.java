@@ -55,8 +55,10 @@ class HttpQueriesTest extends OneServerTest {
     void uuidIsCommittedIfTheStateHasAMaster() {
         String withoutMaster = DetailAnswers.STATE.replace("\"master_node\":\"vcePIDiyS0u\",", "");
 
-        assertThat(answer(DetailAnswers.STATE, HttpElasticsearch::view).uuidCommitted()).isTrue();
-        assertThat(answer(withoutMaster, HttpElasticsearch::view).uuidCommitted()).isFalse();
+        assertThat(answer(DetailAnswers.STATE, HttpElasticsearch::view).uuidCommitted())
+                .isTrue();
+        assertThat(answer(withoutMaster, HttpElasticsearch::view).uuidCommitted())
+                .isFalse();
     }
 
     @Test
@@ -119,7 +121,8 @@ class HttpQueriesTest extends OneServerTest {
 
     @Test
     void parsesIndices() {
-        assertThat(answer(DetailAnswers.INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("one", "two"))))
+        assertThat(answer(
+                        DetailAnswers.INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("one", "two"))))
                 .containsExactly(
                         new IndexInfo(
                                 "two",
@@ -128,7 +131,8 @@ class HttpQueriesTest extends OneServerTest {
                                 Optional.of(8537000),
                                 Map.of("include._tier_preference", "data_hot", "require.box", "x")),
                         new IndexInfo("one", 1, false, Optional.of(7172999), Map.of()));
-        assertThat(answer(SnapshotAnswers.NO_INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("gone"))))
+        assertThat(answer(
+                        SnapshotAnswers.NO_INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("gone"))))
                 .isEmpty();
         assertThat(server.requests().getFirst())
                 .startsWith("GET /_cluster/state/metadata/one,two?master_timeout=3s&flat_settings=true&filter_path=")

@@ -127,7 +127,8 @@ class HttpSecurityTest {
         server.answers(exchange -> TestServer.send(
                 exchange,
                 200,
-                page(List.of(KEY.formatted("a", exchange.getRequestURI().getQuery().contains("metadata") ? nested : "{}")))));
+                page(List.of(KEY.formatted(
+                        "a", exchange.getRequestURI().getQuery().contains("metadata") ? nested : "{}")))));
         assertThat(security.keys(QUERY).asOptional().orElseThrow())
                 .singleElement()
                 .matches(key -> key.roles().isEmpty());
@@ -160,7 +161,8 @@ class HttpSecurityTest {
         assertThat(groups).hasSizeLessThanOrEqualTo(200);
         Map<String, Long> hiddenSince = new HashMap<>();
         groups.forEach(group -> group.at("/0/terms/username")
-                .forEach(owner -> hiddenSince.put(owner.asText(), group.at("/1/range/creation/gte").asLong())));
+                .forEach(owner -> hiddenSince.put(
+                        owner.asText(), group.at("/1/range/creation/gte").asLong())));
         assertThat(hiddenSince).hasSize(500).allSatisfy((owner, since) -> assertThat(since - Long.parseLong(owner))
                 .isBetween(0L, 2L));
     }
@@ -209,7 +211,11 @@ class HttpSecurityTest {
     void keysAreInvalidatedOnlyWithoutErrors() {
         server.answers(200, "{\"error_count\":0}");
         assertThat(security.invalidate(List.of("a", "b")).asOptional()).isPresent();
-        assertThat(server.sent()).singleElement().asString().startsWith("DELETE").endsWith("{\"ids\":[\"a\",\"b\"]}");
+        assertThat(server.sent())
+                .singleElement()
+                .asString()
+                .startsWith("DELETE")
+                .endsWith("{\"ids\":[\"a\",\"b\"]}");
 
         server.answers(200, """
                 {"error_count":1,"error_details":[{"type":"exception","reason":"Error invalidating api key",

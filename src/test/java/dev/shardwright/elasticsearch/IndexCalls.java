@@ -28,8 +28,9 @@ final class IndexCalls {
             + ",metadata.data_stream.data_stream_aliases.*.write_data_stream ";
 
     /** The answers here have no routing table, so the whole metadata follows. {@link CatalogTest} has the usual way. */
-    private static final String NAMES = "GET /_cluster/state/version,blocks,routing_table?master_timeout=3s&filter_path="
-            + "state_uuid,blocks.indices.*.*.retryable,blocks.indices.*.*.uuid,routing_table.indices.*.shards.0.primary ";
+    private static final String NAMES =
+            "GET /_cluster/state/version,blocks,routing_table?master_timeout=3s&filter_path="
+                    + "state_uuid,blocks.indices.*.*.retryable,blocks.indices.*.*.uuid,routing_table.indices.*.shards.0.primary ";
 
     private static final String WHOLE = "GET /_cluster/state/version,metadata?master_timeout=3s&flat_settings=true"
             + "&filter_path=state_uuid,metadata.cluster_uuid," + FIELDS;
@@ -50,7 +51,11 @@ final class IndexCalls {
                                 + "&filter_path=metadata.cluster_uuid," + FIELDS,
                         SnapshotAnswers.INDICES_8_19),
                 new DataCall(
-                        "data streams", DataApi::dataStreams, List.of(NAMES, WHOLE), SnapshotAnswers.DATA_STREAMS, true),
+                        "data streams",
+                        DataApi::dataStreams,
+                        List.of(NAMES, WHOLE),
+                        SnapshotAnswers.DATA_STREAMS,
+                        true),
                 new DataCall(
                         "aliases",
                         DataApi::aliases,

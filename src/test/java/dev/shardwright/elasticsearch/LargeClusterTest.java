@@ -121,7 +121,8 @@ class LargeClusterTest {
     }
 
     private static void state(Writer out, int indices) throws IOException {
-        out.write("{\"cluster_name\":\"search\",\"cluster_uuid\":\"u\",\"master_node\":\"" + node(0) + "\",\"nodes\":{");
+        out.write(
+                "{\"cluster_name\":\"search\",\"cluster_uuid\":\"u\",\"master_node\":\"" + node(0) + "\",\"nodes\":{");
         writeNodes(out, "");
         out.write("},\"metadata\":{\"cluster_uuid\":\"u\",\"cluster_uuid_committed\":true,\"cluster_coordination\":{"
                 + "\"last_committed_config\":[\"" + node(0) + "\"],\"voting_config_exclusions\":[]}},"
@@ -141,7 +142,7 @@ class LargeClusterTest {
     }
 
     private static void settings(Writer out) throws IOException {
-        
+
         for (int i = 0; i < INDICES; i++) {
             out.write((i == 0 ? "{" : ",") + "\"" + index(i) + "\":{\"settings\":{\"index.number_of_replicas\":\"1\","
                     + "\"index.routing.allocation.include._tier_preference\":\"data_hot\","

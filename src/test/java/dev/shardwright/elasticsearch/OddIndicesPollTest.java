@@ -58,7 +58,9 @@ class OddIndicesPollTest extends OneServerTest {
         assertThat(details.indices()).containsOnlyKeys("books", name);
         assertThat(sizes(details)).isEqualTo(Map.of("books", Optional.of(227L), name, Optional.of(249L)));
         assertThat(warnings).isEmpty();
-        assertThat(writtenMappings).as("only where nothing else has the settings").isSubsetOf(name);
+        assertThat(writtenMappings)
+                .as("only where nothing else has the settings")
+                .isSubsetOf(name);
     }
 
     @Test
@@ -178,7 +180,7 @@ class OddIndicesPollTest extends OneServerTest {
             answerSettings(exchange, selected(parts[1]));
         } else if (path.startsWith("/_cluster/state/") && parts[3].contains("metadata")) {
             Predicate<Index> named =
- parts.length > 4 ? selected(parts[4]).and(index -> !index.name.startsWith(".fs-")) : index -> true;
+                    parts.length > 4 ? selected(parts[4]).and(index -> !index.name.startsWith(".fs-")) : index -> true;
             indices.stream().filter(named).map(Index::name).forEach(writtenMappings::add);
             TestServer.send(exchange, 200, state(",\"indices\":" + settings(named)));
         } else {
@@ -202,7 +204,8 @@ class OddIndicesPollTest extends OneServerTest {
         return index -> {
             boolean selected = false;
             for (String expression : expressions.split(",", -1)) {
-                if (index.name.matches(expression.replaceFirst("^-", "").replace(".", "\\.").replace("*", ".*"))) {
+                if (index.name.matches(
+                        expression.replaceFirst("^-", "").replace(".", "\\.").replace("*", ".*"))) {
                     selected = !expression.startsWith("-");
                 }
             }
@@ -245,7 +248,8 @@ class OddIndicesPollTest extends OneServerTest {
                 "nodes":{"n1":{"name":"a1","ephemeral_id":"e","roles":["data","master"],"attributes":{%s}}},
                 "metadata":{"cluster_uuid":"u","cluster_coordination":{
                 "last_committed_config":["n1"],"voting_config_exclusions":[]}%s},"routing_table":{"indices":%s}}
-                """.formatted(attributes, metadata, byName(index -> true, index -> """
+                """.formatted(
+                        attributes, metadata, byName(index -> true, index -> """
                 {"shards":{"0":[{"state":"STARTED","primary":true,"node":"%s","relocating_node":null,"shard":0,
                 "index":"%s"}]}}""".formatted(index.node, index.name)));
     }

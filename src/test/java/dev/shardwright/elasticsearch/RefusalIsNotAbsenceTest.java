@@ -22,7 +22,8 @@ class RefusalIsNotAbsenceTest extends OneDataServerTest {
 
     /** A Migration would find nothing to copy, and switch the application to a cluster without its pipelines. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "<html>404 Not Found</html>", "{\"message\":\"no route\"}", "{\"error\":\"Not Found\"}"})
+    @ValueSource(
+            strings = {"", "<html>404 Not Found</html>", "{\"message\":\"no route\"}", "{\"error\":\"Not Found\"}"})
     void aProxyThatDoesNotKnowAPathSaysNothingAboutDefinitions(String body) {
         server.answers(404, body);
         assertThat(api.definitionApi().definitions(Definition.Kind.Pipeline).asOptional())

@@ -96,15 +96,17 @@ class RequestCostTest extends OneDataServerTest {
                 HttpTakeover takeover = new HttpTakeover(target);
                 RoleLookup roles = new RoleLookup(target);
                 HttpSecurity security = new HttpSecurity(target)) {
-            for (Object client : List.of(cluster, takeover, roles, security, api, api.contentApi(), api.definitionApi())) {
+            for (Object client :
+                    List.of(cluster, takeover, roles, security, api, api.contentApi(), api.definitionApi())) {
                 callAll(client);
             }
         }
         assertThat(UpgradeFactsReader.read(api)).isInstanceOf(Reply.Answer.class);
         note("UpgradeFactsReader.read");
 
-        List<Sent> expensive =
-                reads.stream().filter(read -> !CHEAP.matcher(read.path).matches()).toList();
+        List<Sent> expensive = reads.stream()
+                .filter(read -> !CHEAP.matcher(read.path).matches())
+                .toList();
         assertThat(expensive)
                 .as("reads that are neither known to be cheap nor needed")
                 .filteredOn(read -> NEEDED.stream().noneMatch(needed -> needed.allows(read)))
@@ -122,9 +124,11 @@ class RequestCostTest extends OneDataServerTest {
                 switch (path) {
                     case "/_cluster/health", "/_cluster/settings", "/_nodes/stats/fs" -> IndexAnswers.CAPACITY_8_19;
                     case "/_cluster/state/version,master_node,nodes,blocks,routing_table" -> DetailAnswers.STATE;
-                    case "/_nodes/plugins" -> IndexAnswers.FEATURES.replace("\"name\":\"a", "\"version\":\"9\",\"name\":\"a");
+                    case "/_nodes/plugins" ->
+                        IndexAnswers.FEATURES.replace("\"name\":\"a", "\"version\":\"9\",\"name\":\"a");
                     case "/_nodes/shutdown" -> "{\"nodes\":[]}";
-                    case "/_migration/deprecations" -> "{\"cluster_settings\":[],\"node_settings\":[],\"index_settings\":{}}";
+                    case "/_migration/deprecations" ->
+                        "{\"cluster_settings\":[],\"node_settings\":[],\"index_settings\":{}}";
                     default -> null;
                 };
         if (known == null) {
@@ -179,7 +183,14 @@ class RequestCostTest extends OneDataServerTest {
         }
         Class<?> plain = (Class<?>) type;
         List<Object> known = List.of(
-                "a", 1, 1L, false, Duration.ofMinutes(1), Instant.EPOCH, server.endpoint("es"), new JsonMapper().createObjectNode());
+                "a",
+                1,
+                1L,
+                false,
+                Duration.ofMinutes(1),
+                Instant.EPOCH,
+                server.endpoint("es"),
+                new JsonMapper().createObjectNode());
         for (Object value : known) {
             if (MethodType.methodType(plain).wrap().returnType().isInstance(value)) {
                 return value;

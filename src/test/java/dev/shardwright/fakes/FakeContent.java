@@ -110,7 +110,9 @@ public final class FakeContent implements ContentApi {
             return refused("not now");
         }
         Map<String, JsonNode> copies = new TreeMap<>();
-        names.stream().filter(of(kind)::containsKey).forEach(name -> copies.put(name, of(kind).get(name).deepCopy()));
+        names.stream()
+                .filter(of(kind)::containsKey)
+                .forEach(name -> copies.put(name, of(kind).get(name).deepCopy()));
         return accepted(notOffered.contains(kind) ? Optional.empty() : Optional.of(copies));
     }
 
@@ -169,9 +171,8 @@ public final class FakeContent implements ContentApi {
         Optional.ofNullable(((ObjectNode) alias).remove("routing")).ifPresent(routing -> ((ObjectNode) alias)
                 .put("index_routing", routing.asText())
                 .put("search_routing", routing.asText()));
-        Stream.of("index_routing", "search_routing")
-                .filter(alias::has)
-                .forEach(key -> ((ObjectNode) alias).put(key, alias.get(key).asText()));
+        Stream.of("index_routing", "search_routing").filter(alias::has).forEach(key -> ((ObjectNode) alias)
+                .put(key, alias.get(key).asText()));
         return alias;
     }
 
@@ -234,7 +235,7 @@ public final class FakeContent implements ContentApi {
                 ? JsonNodeFactory.instance
                         .arrayNode()
                         .addAll(value.valueStream().map(FakeContent::text).toList())
-                                : value.isNull() ? value : TextNode.valueOf(value.asText());
+                : value.isNull() ? value : TextNode.valueOf(value.asText());
     }
 
     public static Map<String, JsonNode> indexSettings(JsonNode nested) {
@@ -295,7 +296,10 @@ public final class FakeContent implements ContentApi {
         return named(
                 name -> hasAny(name, aliases),
                 index -> new AliasedIndex(
-                        List.copyOf(index.aliases.keySet()), Set.copyOf(index.rolledOver), "", index.mappings.path("_meta")));
+                        List.copyOf(index.aliases.keySet()),
+                        Set.copyOf(index.rolledOver),
+                        "",
+                        index.mappings.path("_meta")));
     }
 
     private boolean hasAny(String index, List<String> aliases) {
@@ -346,7 +350,7 @@ public final class FakeContent implements ContentApi {
 
     @Override
     public Reply<Outcome<Done>> putIndexSettings(String index, Map<String, JsonNode> settings) {
-        
+
         return change(index, found -> set(found.settings, settings), "settings of " + index + " " + settings);
     }
 
@@ -364,7 +368,10 @@ public final class FakeContent implements ContentApi {
         indices.forEach((name, index) -> after.compute(name, (same, none) -> index.aliases.get(alias)));
         leaving.forEach(after::remove);
         options.forEach((name, body) -> after.put(name, storeAlias(body.deepCopy())));
-        if (after.values().stream().filter(body -> body.path("is_write_index").asBoolean()).count() > 1) {
+        if (after.values().stream()
+                        .filter(body -> body.path("is_write_index").asBoolean())
+                        .count()
+                > 1) {
             return refused("alias [" + alias + "] has more than one write index");
         }
         indices.forEach((name, index) -> index.aliases.compute(alias, (same, before) -> after.get(name)));

@@ -63,6 +63,9 @@ class KibanaSamplesTest {
     }
 
     private static List<JsonNode> documents(String yaml) throws IOException {
-        return new YAMLMapper().readerFor(JsonNode.class).<JsonNode>readValues(yaml).readAll();
+        return new YAMLMapper()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(yaml)
+                .readAll();
     }
 }

@@ -30,7 +30,10 @@ class GitHubWorkflowsTest {
         Path output = work.resolve("output");
         new ScriptRunner(work)
                 .set("GITHUB_OUTPUT", output.toString())
-                .run("/bin/bash", "-ec", nightly.at("/jobs/packages").findValue("run").asText());
+                .run(
+                        "/bin/bash",
+                        "-ec",
+                        nightly.at("/jobs/packages").findValue("run").asText());
         List<PathMatcher> jobs = YAML.readTree(Files.readString(output).replaceFirst("^names=", ""))
                 .valueStream()
                 .map(name -> job.at("/with/tests").asText().replace("${{ matrix.package }}", name.asText()))
@@ -41,7 +44,9 @@ class GitHubWorkflowsTest {
         assertThat(nightly.path("on").has("schedule")).isTrue();
         assertThat(job.at("/strategy/matrix").toString())
                 .isEqualTo("{\"package\":\"${{ fromJSON(needs.packages.outputs.names) }}\"}");
-        assertThat(job.at("/with/target").asText()).as("a target that leaves out no tag").isEqualTo("e2e-full");
+        assertThat(job.at("/with/target").asText())
+                .as("a target that leaves out no tag")
+                .isEqualTo("e2e-full");
         assertThat(classes).isNotEmpty().allSatisfy(type -> assertThat(jobs)
                 .as("jobs that select %s", type)
                 .filteredOn(selected -> selected.matches(type))

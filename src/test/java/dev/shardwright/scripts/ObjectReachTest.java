@@ -26,8 +26,8 @@ class ObjectReachTest {
                 "v1                           | Pod            | {name: a} | {volumes: [{hostPath: {path: /a}}]}     | mounts a folder of a host",
             })
     void namesTheEffect(String version, String kind, String metadata, String spec, String effect) {
-        HasMetadata object = new KubernetesSerialization().unmarshal(
-                "apiVersion: %s\nkind: %s\nmetadata: %s\nspec: %s".formatted(version, kind, metadata, spec));
+        HasMetadata object = new KubernetesSerialization()
+                .unmarshal("apiVersion: %s\nkind: %s\nmetadata: %s\nspec: %s".formatted(version, kind, metadata, spec));
 
         assertThat(ObjectReach.beyond("test", object).orElse(null)).isEqualTo(effect);
     }

@@ -141,10 +141,9 @@ class DataTiersTest {
         succeeds(WITH_WARM, d -> {
             warmIndex(d, "data_warm,data_hot");
             d.apply(ScriptedStory.spec(HOT));
-            d.await("a registration", world -> !world.elasticsearch()
-                    .routing()
-                    .shutdowns()
-                    .isEmpty());
+            d.await(
+                    "a registration",
+                    world -> !world.elasticsearch().routing().shutdowns().isEmpty());
             d.stopOperator();
             d.advance(60_000);
             d.apply(ScriptedStory.spec(pools));

@@ -140,9 +140,9 @@ class RegisteredRestartsTest {
                     .contains("ignoreRules: [ShutdownInProgress]")
                     .doesNotContain("does not join");
             d.apply(ScriptedStory.spec(THREE, "update: {restartTrigger: now, ignoreRules: [ShutdownInProgress]}"));
-            d.await("the restarts", world -> world.resource()
-                    .condition("Reconciling", "False")
-                    .isPresent());
+            d.await(
+                    "the restarts",
+                    world -> world.resource().condition("Reconciling", "False").isPresent());
             d.apply(ScriptedStory.spec(THREE, RESTART));
         });
     }

@@ -211,7 +211,8 @@ final class FakeNodes implements TakeoverApi {
 
     @Override
     public Reply<Done> registerRestart(String nodeId, String reason) {
-        return change(() -> shutdowns.put(nodeId, new Shutdowns.Entry(nodeId, "RESTART", reason, Instant.EPOCH, !pluginsBusy)));
+        return change(() ->
+                shutdowns.put(nodeId, new Shutdowns.Entry(nodeId, "RESTART", reason, Instant.EPOCH, !pluginsBusy)));
     }
 
     @Override

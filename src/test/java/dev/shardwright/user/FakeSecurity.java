@@ -52,7 +52,6 @@ final class FakeSecurity implements SecurityApi {
     /** Called for each invalidation, so that time can pass. */
     Runnable invalidating = () -> {};
 
-
     private final InstantSource clock;
     private final Writes writes;
     private final NavigableMap<Instant, Files> history =

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Masters lost")
 class MasterVolumesLostTest {
     private static final int DOCUMENTS = 1000;
-    private static final ClusterManifest THREE = ClusterManifest.load("mixed")
-            .putInPool("node", "resources", NodeMemory.SMALL);
+    private static final ClusterManifest THREE =
+            ClusterManifest.load("mixed").putInPool("node", "resources", NodeMemory.SMALL);
 
     @Test
     @DisplayName("cluster deleted, applied with its master pool renamed: Stalled; renamed back: green with the data")

@@ -39,14 +39,16 @@ final class Clusters {
         return switch (situation) {
             case OWN_CERTIFICATE -> {
                 Certificates own = Certificates.create(OWN_HOST);
-                namespace.applySecret("own-certificate",
+                namespace.applySecret(
+                        "own-certificate",
                         Map.of("tls.crt", own.certificate(), "tls.key", own.key(), "ca.crt", own.authority()));
                 yield manifest.put("/http/tls/secretName", "own-certificate");
             }
             case OWN_AUTHORITY -> {
                 Instant end = Instant.now().plus(Duration.ofDays(90));
                 CompanyAuthority root = CompanyAuthority.root("root", "EC", end);
-                namespace.applySecret("own-authority",
+                namespace.applySecret(
+                        "own-authority",
                         root.issues("search", "EC", end, Map.of()).secret(root));
                 yield manifest.put("/certificates/authoritySecretName", "own-authority");
             }

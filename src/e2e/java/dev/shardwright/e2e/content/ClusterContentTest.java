@@ -120,9 +120,15 @@ class ClusterContentTest {
                   %s: {settings: {refresh_interval: 7s}}
                   %s: {}
                   .security-7: {}
-                """.formatted(ClusterInUse.SHRUNK, ClusterInUse.HIDDEN, ClusterInUse.CLOSED, ClusterInUse.LOCKED, ClusterInUse.STREAM));
+                """.formatted(
+                        ClusterInUse.SHRUNK,
+                        ClusterInUse.HIDDEN,
+                        ClusterInUse.CLOSED,
+                        ClusterInUse.LOCKED,
+                        ClusterInUse.STREAM));
         resources.await(ClusterContent.class, "in-use", "Ready", "False", "InvalidSpec", LIMIT);
-        ClusterContentStatus status = resources.get(ClusterContent.class, "in-use").getStatus();
+        ClusterContentStatus status =
+                resources.get(ClusterContent.class, "in-use").getStatus();
         assertThat(Stream.concat(status.problems().stream(), status.warnings().stream()))
                 .extracting(finding -> finding.reason() + " " + finding.object())
                 .containsExactly(
@@ -130,7 +136,8 @@ class ClusterContentTest {
                         "ObjectRefused indices/" + ClusterInUse.STREAM,
                         "LeftAlone indices/" + ClusterInUse.CLOSED,
                         "LeftAlone indices/" + ClusterInUse.LOCKED);
-        assertThat(elastic.get("/" + ClusterInUse.SHRUNK + "," + ClusterInUse.HIDDEN + "/_settings").findValuesAsText("refresh_interval"))
+        assertThat(elastic.get("/" + ClusterInUse.SHRUNK + "," + ClusterInUse.HIDDEN + "/_settings")
+                        .findValuesAsText("refresh_interval"))
                 .containsExactly("7s", "7s");
         resources.delete(ClusterContent.class, "in-use", LIMIT);
     }

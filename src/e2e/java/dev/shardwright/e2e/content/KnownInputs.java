@@ -73,8 +73,10 @@ final class KnownInputs {
 
     private void nullReplicasAreTheDefault() {
         ready("indices: {k-1: {settings: {number_of_replicas: 0}}}");
-        assertThat(ready("indices: {k-1: {settings: {number_of_replicas: null, number_of_shards: null}}}")).hasSize(1);
-        assertThat(index("k-1").at("/settings/index/number_of_replicas").asText()).isEqualTo("1");
+        assertThat(ready("indices: {k-1: {settings: {number_of_replicas: null, number_of_shards: null}}}"))
+                .hasSize(1);
+        assertThat(index("k-1").at("/settings/index/number_of_replicas").asText())
+                .isEqualTo("1");
     }
 
     private void staticSettingsInAnotherNotationAreAdopted() {
@@ -94,19 +96,23 @@ final class KnownInputs {
     }
 
     private void whatElasticsearchRefusesNeedsANewIndex() {
-        String first = "indices: {k-1: {mappings: {_source: {enabled: false}, properties: {name: {type: text}, o: {type: object}}}}}";
+        String first =
+                "indices: {k-1: {mappings: {_source: {enabled: false}, properties: {name: {type: text}, o: {type: object}}}}}";
         ready(first);
         Map.of(
                         "settings: {number_of_shards: 2}", "index.number_of_shards is 1, and cannot become 2",
                         "settings: {codec: best_compression, refresh_interval: 9s}", "[[index.codec]]",
-                        "mappings: {properties: {name: {type: long}}}", "has the type text, and cannot get the type long",
+                        "mappings: {properties: {name: {type: long}}}",
+                                "has the type text, and cannot get the type long",
                         "mappings: {properties: {name: {analyzer: simple}}}", "Cannot update parameter [analyzer]",
                         "mappings: {properties: {name.first: {type: text}}}", "name",
                         "mappings: {properties: {o: {type: nested}}}", "nested",
                         "mappings: {_source: {enabled: true}}", "_source.enabled cannot become true")
                 .forEach((body, message) -> {
                     apply("indices: {k-1: {" + body + "}}", "NeedsNewIndex");
-                    assertThat(content.ready().getMessage()).contains(message, "reindex").doesNotContain("reopen");
+                    assertThat(content.ready().getMessage())
+                            .contains(message, "reindex")
+                            .doesNotContain("reopen");
                 });
         assertThat(index("k-1").at("/settings/index/refresh_interval").asText()).isEqualTo("9s");
         ready(first);
@@ -116,11 +122,16 @@ final class KnownInputs {
         send("PUT", "/_index_template/k", """
                 index_patterns: [k-*]
                 template: {mappings: {dynamic_templates: [{strings: {match_mapping_type: string, mapping: {type: keyword}}}]}}""");
-        String spec = "indices: {k-1: {mappings: {dynamic_templates: [{own: {match: n_*, mapping: {type: %s}}}], properties: {%s}}}}";
+        String spec =
+                "indices: {k-1: {mappings: {dynamic_templates: [{own: {match: n_*, mapping: {type: %s}}}], properties: {%s}}}}";
         ready(spec.formatted("long", ""));
-        assertThat(ready(spec.formatted("long", "added: {type: long}"))).singleElement().asString().doesNotContain("dynamic_templates");
+        assertThat(ready(spec.formatted("long", "added: {type: long}")))
+                .singleElement()
+                .asString()
+                .doesNotContain("dynamic_templates");
         ready(spec.formatted("double", "added: {type: long}"));
-        assertThat(index("k-1").at("/mappings/dynamic_templates").findValuesAsText("type")).containsExactly("keyword", "double");
+        assertThat(index("k-1").at("/mappings/dynamic_templates").findValuesAsText("type"))
+                .containsExactly("keyword", "double");
     }
 
     private void aChangeKeepsWhatTheSpecDoesNotName() {
@@ -133,7 +144,8 @@ final class KnownInputs {
                     tag: {type: keyword, copy_to: all, ignore_above: 256, fields: {raw: {type: keyword, ignore_above: 9}}}
                 aliases: {k: {filter: {term: {tag: a}}, search_routing: "1"}}""");
         ObjectNode expected = index("k-1").deepCopy();
-        assertThat(ready("indices: {k-1: {mappings: {properties: {tag: {type: keyword}}}, aliases: {k: {}}}}")).isEmpty();
+        assertThat(ready("indices: {k-1: {mappings: {properties: {tag: {type: keyword}}}, aliases: {k: {}}}}"))
+                .isEmpty();
         ready("""
                 indices:
                   k-1:
@@ -158,12 +170,15 @@ final class KnownInputs {
     private void whatADocumentOrATemplateHasAddedToAFieldIsNoConflict() {
         send("PUT", "/k-1", "mappings: {properties: {name: {type: text, analyzer: simple}}}");
         ready("indices: {k-1: {mappings: {properties: {name: {type: text, norms: false}, added: {type: long}}}}}");
-        assertThat(index("k-1").at("/mappings/properties/name")).isEqualTo(json("{type: text, analyzer: simple, norms: false}"));
+        assertThat(index("k-1").at("/mappings/properties/name"))
+                .isEqualTo(json("{type: text, analyzer: simple, norms: false}"));
         // Since 8.11, the first document can give a vector its dimensions.
-        if (server.send("PUT", "/k-1/_mapping", json("properties: {vector: {type: dense_vector}}")).isAccepted()) {
+        if (server.send("PUT", "/k-1/_mapping", json("properties: {vector: {type: dense_vector}}"))
+                .isAccepted()) {
             send("POST", "/k-1/_doc", "vector: [1, 2, 3]");
             ready("indices: {k-1: {mappings: {properties: {vector: {type: dense_vector, meta: {model: small}}}}}}");
-            assertThat(index("k-1").at("/mappings/properties/vector/dims").asInt()).isEqualTo(3);
+            assertThat(index("k-1").at("/mappings/properties/vector/dims").asInt())
+                    .isEqualTo(3);
         }
     }
 
@@ -175,15 +190,19 @@ final class KnownInputs {
         // Objects without subobjects exist since 8.3.
         JsonNode flat = json("mappings: {subobjects: false, properties: {time: {type: long}}}");
         if (server.send("PUT", "/k-2", flat).isAccepted()) {
-            ready("indices: {k-2: {mappings: {properties: {time.max: {type: long}, host: {properties: {ip: {type: ip}}}}}}}");
-            assertThat(index("k-2").at("/mappings/properties").fieldNames()).toIterable().containsOnly("time", "time.max", "host.ip");
+            ready(
+                    "indices: {k-2: {mappings: {properties: {time.max: {type: long}, host: {properties: {ip: {type: ip}}}}}}}");
+            assertThat(index("k-2").at("/mappings/properties").fieldNames())
+                    .toIterable()
+                    .containsOnly("time", "time.max", "host.ip");
         }
     }
 
     private void anIgnoredChangeIsAProblem() {
         ready("indices: {k-1: {mappings: {properties: {o: {type: object, dynamic: strict}}}}}");
         apply("indices: {k-1: {mappings: {properties: {o: {type: object, dynamic: null}}}}}", "NotInEffect");
-        assertThat(content.ready().getMessage()).contains("accepted null for dynamic of the field o, and shows \"strict\"");
+        assertThat(content.ready().getMessage())
+                .contains("accepted null for dynamic of the field o, and shows \"strict\"");
     }
 
     private void aHiddenAliasIsAddedAndChanged() {
@@ -201,14 +220,18 @@ final class KnownInputs {
         assertThat(aliases("k-1")).isEmpty();
         assertThat(aliases("k-2")).isEqualTo(json("k: {filter: {match_all: {}}}"));
 
-        assertThat(ready("indices: {k-1: {aliases: {k: {is_write_index: true}}}}")).as("and back").hasSize(1);
+        assertThat(ready("indices: {k-1: {aliases: {k: {is_write_index: true}}}}"))
+                .as("and back")
+                .hasSize(1);
         assertThat(aliases("k-2")).isEmpty();
     }
 
     private void aChangedSpecMendsAnAliasWithoutAWriteIndex() {
         ready("indices: {k-1: {aliases: {k: {}}}, k-2: {aliases: {k: {}}}}");
         ready("indices: {k-2: {aliases: {k: {}}}}");
-        assertThat(content.status().warnings()).extracting(ContentFinding::reason).containsExactly("NoWriteIndex");
+        assertThat(content.status().warnings())
+                .extracting(ContentFinding::reason)
+                .containsExactly("NoWriteIndex");
         ready("indices: {k-2: {aliases: {k: {is_write_index: true}}}}");
         assertThat(send("POST", "/k/_doc", "{a: 1}").path("_index").asText()).isEqualTo("k-2");
     }
@@ -221,10 +244,14 @@ final class KnownInputs {
     }
 
     private void aHigherNumberIsNoRollover() {
-        server.resource("second", records).edit(json("indices: {k-12: {aliases: {k: {}}}}")).settle();
+        server.resource("second", records)
+                .edit(json("indices: {k-12: {aliases: {k: {}}}}"))
+                .settle();
         send("PUT", "/k-year-2024", "aliases: {k-years: {is_write_index: true}}");
         ready("indices: {k-7: {aliases: {k: {}}}, k-year-2023: {aliases: {k-years: {}}}}");
-        assertThat(server.get("/k,k-years/_alias").fieldNames()).toIterable().containsOnly("k-7", "k-12", "k-year-2023", "k-year-2024");
+        assertThat(server.get("/k,k-years/_alias").fieldNames())
+                .toIterable()
+                .containsOnly("k-7", "k-12", "k-year-2023", "k-year-2024");
     }
 
     private void aRolloverIsNotUndone() {
@@ -264,12 +291,15 @@ final class KnownInputs {
     }
 
     private void theRecordOfAnEarlierReleaseCausesNoChange() {
-        String spec = "indices: {k-000001: {mappings: {properties: {a: {type: text, index: true}}}, aliases: {k: {is_write_index: true}}}}";
+        String spec =
+                "indices: {k-000001: {mappings: {properties: {a: {type: text, index: true}}}, aliases: {k: {is_write_index: true}}}}";
         ready(spec);
         server.require("POST", "/k/_rollover", null);
         records.replaceAll((name, text) -> {
             ObjectNode record = json(text);
-            record.set("entries", json("indices/k-000001: {spec: '545aa230acb9', answer: '1414cb2a9219', seen: [alias k]}"));
+            record.set(
+                    "entries",
+                    json("indices/k-000001: {spec: '545aa230acb9', answer: '1414cb2a9219', seen: [alias k]}"));
             return record.toString();
         });
         assertThat(ready(spec)).isEmpty();
@@ -282,9 +312,13 @@ final class KnownInputs {
 
     private List<String> apply(String spec, String reason) {
         List<String> writes = content.edit(json(spec).put("existing", "Adopt")).settle();
-        assertThat(content.ready().getReason()).as("%s: %s", spec, content.ready().getMessage()).isEqualTo(reason);
+        assertThat(content.ready().getReason())
+                .as("%s: %s", spec, content.ready().getMessage())
+                .isEqualTo(reason);
         assertThat(content.pass()).as("a second pass").isEmpty();
-        return writes.stream().filter(write -> !write.matches("(record|status|event) .*")).toList();
+        return writes.stream()
+                .filter(write -> !write.matches("(record|status|event) .*"))
+                .toList();
     }
 
     private JsonNode index(String name) {

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NextIndexTest {
     private static final String NAME = "shop";
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final String FIRST = "goods-1: {mappings: {properties: {price: {type: keyword}}}, aliases: {goods: {}}}";
+    private static final String FIRST =
+            "goods-1: {mappings: {properties: {price: {type: keyword}}}, aliases: {goods: {}}}";
     private static final String SECOND = "goods-2: {mappings: {properties: {price: {type: long}}}, aliases: {%s}}";
 
     private Resources resources;
@@ -58,11 +59,17 @@ class NextIndexTest {
             server = node;
             await("Applied");
             noWriteFailsOnTheWayToTheNextIndex();
-            assertThat(namespace.client().v1().events().inNamespace(namespace.name()).list().getItems())
+            assertThat(namespace
+                            .client()
+                            .v1()
+                            .events()
+                            .inNamespace(namespace.name())
+                            .list()
+                            .getItems())
                     .filteredOn(event -> event.getReason().equals("Applying"))
                     .extracting(Event::getType)
                     .containsOnly("Normal");
-            }
+        }
     }
 
     /** The steps of the manual. */
@@ -89,7 +96,8 @@ class NextIndexTest {
                 declare("goods-3: {aliases: {goods: {is_write_index: true}}}");
                 await("Applied");
                 int before = written.get();
-                Waiting.until("more writes", LIMIT, written::toString, () -> writer.isDone() || written.get() > before + 10);
+                Waiting.until(
+                        "more writes", LIMIT, written::toString, () -> writer.isDone() || written.get() > before + 10);
             } finally {
                 isStopped.set(true);
             }
@@ -107,10 +115,15 @@ class NextIndexTest {
         JsonNode page = server.get("/goods-1/_search?scroll=5m&size=1000&version=true");
         while (!page.at("/hits/hits").isEmpty()) {
             for (JsonNode hit : page.at("/hits/hits")) {
-                String path = "/goods-2/_doc/%s?version_type=external&version=%s".formatted(hit.get("_id").asText(), hit.get("_version"));
-                assertThat(server.send("PUT", path, hit.get("_source")).status()).isIn(201, 409);
+                String path = "/goods-2/_doc/%s?version_type=external&version=%s"
+                        .formatted(hit.get("_id").asText(), hit.get("_version"));
+                assertThat(server.send("PUT", path, hit.get("_source")).status())
+                        .isIn(201, 409);
             }
-            page = server.require("POST", "/_search/scroll", Server.object().put("scroll", "5m").set("scroll_id", page.get("_scroll_id")));
+            page = server.require(
+                    "POST",
+                    "/_search/scroll",
+                    Server.object().put("scroll", "5m").set("scroll_id", page.get("_scroll_id")));
         }
     }
 
@@ -127,11 +140,15 @@ class NextIndexTest {
     }
 
     private void await(String reason) {
-        Waiting.until("the status of the spec", LIMIT, () -> resources.state(ClusterContent.class, NAME, "Ready"), () -> {
-            ClusterContent content = resources.get(ClusterContent.class, NAME);
-            return content.getStatus() != null
-                    && content.getMetadata().getGeneration().equals(content.getStatus().observedGeneration());
-        });
-        resources.await(ClusterContent.class, NAME, "Ready", reason.equals("Applied") ? "True" : "False", reason, LIMIT);
+        Waiting.until(
+                "the status of the spec", LIMIT, () -> resources.state(ClusterContent.class, NAME, "Ready"), () -> {
+                    ClusterContent content = resources.get(ClusterContent.class, NAME);
+                    return content.getStatus() != null
+                            && content.getMetadata()
+                                    .getGeneration()
+                                    .equals(content.getStatus().observedGeneration());
+                });
+        resources.await(
+                ClusterContent.class, NAME, "Ready", reason.equals("Applied") ? "True" : "False", reason, LIMIT);
     }
 }

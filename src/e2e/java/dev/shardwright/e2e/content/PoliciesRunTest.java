@@ -69,8 +69,8 @@ class PoliciesRunTest {
         anExternalUserNeedsThePrivilege(namespace);
 
         resources.delete(ClusterContent.class, "own", LIMIT);
-        Elastic asOperator = cluster.elasticAs(
-                UserNames.OPERATOR, namespace.secret(Names.operatorUser(cluster.name()), "password"));
+        Elastic asOperator =
+                cluster.elasticAs(UserNames.OPERATOR, namespace.secret(Names.operatorUser(cluster.name()), "password"));
         Waiting.until("the operator without its role", LIMIT, () -> "", () -> !asOperator
                 .get("/_security/_authenticate")
                 .toString()
@@ -93,11 +93,17 @@ class PoliciesRunTest {
         elastic.send("PUT", "/_security/role/logs", """
                 {"indices": [{"names": ["logs*"], "privileges": ["manage"]}]}""");
         String url = "https://single-http." + namespace.name() + ".svc:9200";
-        namespace.applySecret("deployer", Map.of(
-                        "username", "deployer",
-                        "password", PASSWORD,
-                        "url", url,
-                        "ca.crt", namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")));
+        namespace.applySecret(
+                "deployer",
+                Map.of(
+                        "username",
+                        "deployer",
+                        "password",
+                        PASSWORD,
+                        "url",
+                        url,
+                        "ca.crt",
+                        namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")));
         String spec =
                 POLICY.formatted("outside") + "external: {url: \"" + url + "\", credentialsSecretName: deployer}\n";
         resources.apply("ClusterContent", "outside", spec + """
@@ -131,7 +137,10 @@ class PoliciesRunTest {
     }
 
     private int version(String policy) {
-        return elastic.get("/_ilm/policy/" + policy).path(policy).path("version").asInt();
+        return elastic.get("/_ilm/policy/" + policy)
+                .path(policy)
+                .path("version")
+                .asInt();
     }
 
     private void assertRuns(String policy) {

@@ -31,8 +31,10 @@ final class RealServer implements Server, AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int CONNECT_MILLIS = 1000;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
     private final Optional<LocalPortForward> forward;
     private final String url;
     private final Authentication login;
@@ -67,7 +69,11 @@ final class RealServer implements Server, AutoCloseable {
                 .timeout(Duration.ofMinutes(2))
                 .header("Authorization", login.header().orElseThrow())
                 .header("Content-Type", "application/json")
-                .method(method, body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body.toString()))
+                .method(
+                        method,
+                        body == null
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(body.toString()))
                 .build();
         try {
             HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());

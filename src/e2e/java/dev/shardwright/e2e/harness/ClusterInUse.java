@@ -32,7 +32,7 @@ public final class ClusterInUse {
 
     private static final String COPIES = "\"index.auto_expand_replicas\": \"0-1\"";
     private static final String TIMESTAMP = "\"mappings\": {\"properties\": {\"@timestamp\": {\"type\": \"date\"}}}";
-    
+
     /** In milliseconds, the only format that the template of ilm-history accepts. */
     private static final long TIME = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
@@ -99,11 +99,8 @@ public final class ClusterInUse {
         } else {
             // The official image downloads its databases into this index.
             api.send("PUT", "/_ingest/pipeline/places", "{\"processors\": [{\"geoip\": {\"field\": \"ip\"}}]}");
-            Waiting.until(
-                    "the geoip databases",
-                    SOON,
-                    () -> "the nodes must reach geoip.elastic.co",
-                    () -> indices().has(".geoip_databases"));
+            Waiting.until("the geoip databases", SOON, () -> "the nodes must reach geoip.elastic.co", () -> indices()
+                    .has(".geoip_databases"));
         }
     }
 

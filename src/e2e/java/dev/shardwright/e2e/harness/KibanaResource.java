@@ -36,7 +36,7 @@ public final class KibanaResource {
 
     /** Provides the stand-ins for these versions, unless E2E_KIBANA_IMAGE is "official". */
     public static void provideImages(String... versions) {
-        if ( !"official".equals(System.getenv("E2E_KIBANA_IMAGE"))) {
+        if (!"official".equals(System.getenv("E2E_KIBANA_IMAGE"))) {
             for (String version : versions) {
                 LocalKubernetes.provide("kibana", version);
             }

@@ -92,7 +92,11 @@ public final class ResultsPage implements TestExecutionListener {
                     case FAILED -> Outcome.FAILED;
                 };
         if (outcome != Outcome.PASSED || test.isTest()) {
-            end(test, new Result(outcome, result.getThrowable().map(ResultsPage::reason).orElse("")));
+            end(
+                    test,
+                    new Result(
+                            outcome,
+                            result.getThrowable().map(ResultsPage::reason).orElse("")));
         }
     }
 
@@ -122,7 +126,8 @@ public final class ResultsPage implements TestExecutionListener {
                         + " " + outcome.word())
                 .collect(Collectors.joining(", "));
         String rows = results.keySet().stream()
-                .sorted(Comparator.comparing((TestIdentifier test) -> results.get(test).outcome())
+                .sorted(Comparator.comparing(
+                                (TestIdentifier test) -> results.get(test).outcome())
                         .thenComparing(TestIdentifier::getUniqueId))
                 .map(this::row)
                 .collect(Collectors.joining());
@@ -130,7 +135,8 @@ public final class ResultsPage implements TestExecutionListener {
             String facts = Files.readString(page).split(HEADING, -1)[0];
             Files.writeString(
                     page,
-                    facts + HEADING + "\n" + counts + "\n\n| result | class | test | reason |\n|---|---|---|---|\n" + rows);
+                    facts + HEADING + "\n" + counts + "\n\n| result | class | test | reason |\n|---|---|---|---|\n"
+                            + rows);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -59,7 +59,14 @@ public final class SharedFolder {
             return Optional.of(named);
         }
         boolean exists = LocalKubernetes.isTarget()
-                && namespace.client().storage().v1().storageClasses().withName("shared").get() != null;
+                && namespace
+                                .client()
+                                .storage()
+                                .v1()
+                                .storageClasses()
+                                .withName("shared")
+                                .get()
+                        != null;
         return exists ? Optional.of("shared") : Optional.empty();
     }
 

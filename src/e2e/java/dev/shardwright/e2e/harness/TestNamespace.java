@@ -73,7 +73,8 @@ public final class TestNamespace implements AutoCloseable {
 
     /** Deletes the namespaces that an interrupted run left behind. Those of a run that goes on stay. */
     static void sweep(KubernetesClient client) {
-        for (Namespace left : client.namespaces().withLabel(TestRun.LABEL).list().getItems()) {
+        for (Namespace left :
+                client.namespaces().withLabel(TestRun.LABEL).list().getItems()) {
             String process = left.getMetadata().getAnnotations().get(TestRun.PROCESS);
             if (process != null && ProcessHandle.of(Long.parseLong(process)).isPresent()) {
                 continue;

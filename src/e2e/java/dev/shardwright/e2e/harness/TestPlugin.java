@@ -54,8 +54,12 @@ public final class TestPlugin {
                 Names.CONTAINER,
                 "ls /usr/share/elasticsearch/plugins");
         if (plugins.contains(PREFIX)) {
-            throw new AssertionError("%s is not the official image: %s has the plugins %s. Remove this image from the hosts"
-                    .formatted(container.getImage(), Pods.name(pod), plugins.lines().toList()));
+            throw new AssertionError(
+                    "%s is not the official image: %s has the plugins %s. Remove this image from the hosts"
+                            .formatted(
+                                    container.getImage(),
+                                    Pods.name(pod),
+                                    plugins.lines().toList()));
         }
         CHECKED.add(container.getImageID());
     }

@@ -50,7 +50,8 @@ class PolledIndicesTest {
         try (HttpElasticsearch api = new HttpElasticsearch(asOperator(cluster, pod))) {
             assertThat(withoutSettings(api)).contains(ClusterInUse.LOCKED).allMatch(PolledIndicesTest::isSpecial);
 
-            cluster.elastic().send("PUT", "/" + ClusterInUse.LOCKED + "/_settings", "{\"index.blocks.metadata\": false}");
+            cluster.elastic()
+                    .send("PUT", "/" + ClusterInUse.LOCKED + "/_settings", "{\"index.blocks.metadata\": false}");
             assertThat(withoutSettings(api))
                     .contains(".security-7", ".geoip_databases")
                     .doesNotContain(ClusterInUse.LOCKED)
@@ -60,14 +61,20 @@ class PolledIndicesTest {
             assertThat(view.clusterUuid()).contains(cluster.uuid());
             assertThat(view.votingConfigNodeIds()).hasSize(1);
         }
-        assertThat(cluster.namespace().client().pods().resource(pod).inContainer("elasticsearch").getLog())
+        assertThat(cluster.namespace()
+                        .client()
+                        .pods()
+                        .resource(pod)
+                        .inContainer("elasticsearch")
+                        .getLog())
                 .doesNotContain("accesses system indices");
     }
 
     /** The indices that the cheap request leaves out. The others must have the settings of the cluster state. */
     private static List<String> withoutSettings(HttpElasticsearch api) {
         ClusterState state = api.state().asOptional().orElseThrow();
-        List<String> all = state.shards().stream().map(ShardCopy::index).distinct().toList();
+        List<String> all =
+                state.shards().stream().map(ShardCopy::index).distinct().toList();
         List<IndexInfo> cheap = api.indices(all).asOptional().orElseThrow();
         List<IndexInfo> complete = api.indicesWithMappings(all).asOptional().orElseThrow();
 
@@ -78,7 +85,8 @@ class PolledIndicesTest {
     }
 
     private static boolean isSpecial(String index) {
-        return index.equals(ClusterInUse.LOCKED) || index.replaceFirst("^\\.ds-", "").startsWith(".");
+        return index.equals(ClusterInUse.LOCKED)
+                || index.replaceFirst("^\\.ds-", "").startsWith(".");
     }
 
     private static Target asOperator(Cluster cluster, Pod pod) {

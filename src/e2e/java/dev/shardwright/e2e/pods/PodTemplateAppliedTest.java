@@ -23,7 +23,6 @@ class PodTemplateAppliedTest {
     /** The test image has its plugin already. The official image downloads the other. */
     private static final String INSTALLED_PLUGIN = OfficialImage.IN_USE ? "analysis-icu" : "shardwright-test-s3";
 
-
     private static final ClusterManifest FROM_OTHER_OPERATOR = ClusterManifest.load("single")
             .with(c -> c.pool("node").remove("resources"))
             .putInPool("node", "podTemplate", """

@@ -40,7 +40,9 @@ class LaggingNodeTest {
         Elastic api = cluster.elastic();
         api.send("PUT", "/books", "{\"settings\": {\"number_of_replicas\": 1}}");
         ShardCopy.awaitStarted(api, "books");
-        String replica = api.get("/_cat/shards/books?format=json&h=node&s=prirep:desc").at("/0/node").asText();
+        String replica = api.get("/_cat/shards/books?format=json&h=node&s=prirep:desc")
+                .at("/0/node")
+                .asText();
         api.send("PUT", "/_cluster/settings", """
                 {"persistent": {"cluster.routing.allocation.enable": "new_primaries"}}""");
         Map<String, String> pods = cluster.incarnations();
@@ -55,7 +57,7 @@ class LaggingNodeTest {
         cluster.namespace().apply(manifest.put("/update/restartTrigger", "now"));
 
         NodePlanStatus waiting =
- cluster.awaitPlan("a restart that waits", SOON, node -> "ClusterNotHealthy".equals(node.blockedBy()));
+                cluster.awaitPlan("a restart that waits", SOON, node -> "ClusterNotHealthy".equals(node.blockedBy()));
         assertThat(waiting.message()).contains("a replica of books[0]");
         assertThat(cluster.incarnations()).isEqualTo(pods);
     }

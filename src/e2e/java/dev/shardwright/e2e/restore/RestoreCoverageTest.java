@@ -50,7 +50,8 @@ class RestoreCoverageTest {
         TestNamespace namespace = namespaces.open("coverage");
         resources = new Resources(namespace);
         cluster = namespace
-                .apply(SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single").withoutOwnIndices()))
+                .apply(SharedFolder.in(namespace)
+                        .mountedBy(ClusterManifest.load("single").withoutOwnIndices()))
                 .awaitGreen();
         ClusterInUse.fill(cluster);
         api = cluster.elastic();

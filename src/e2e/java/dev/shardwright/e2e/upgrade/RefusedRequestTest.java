@@ -32,7 +32,8 @@ class RefusedRequestTest {
             "an archived setting is named before an upgrade; a refused drain is Stalled, and its command ends that")
     void archivedSetting(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        ClusterManifest one = ClusterManifest.load("single").withVersion(AVAILABLE.major(7)).withoutOwnIndices();
+        ClusterManifest one =
+                ClusterManifest.load("single").withVersion(AVAILABLE.major(7)).withoutOwnIndices();
         Cluster cluster = namespaces.open("refused").apply(one).awaitGreen();
         cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
 

@@ -70,7 +70,8 @@ class KeysEndOrAreReportedTest {
         return AVAILABLE.majors();
     }
 
-    @ParameterizedTest(name = "version {0}: beside 50,000 keys, without expensive queries, read-only, without the index")
+    @ParameterizedTest(
+            name = "version {0}: beside 50,000 keys, without expensive queries, read-only, without the index")
     @MethodSource("majors")
     @DisplayName("They end or are reported on")
     void story(int major, TestNamespaces namespaces, Operator operator) {
@@ -87,12 +88,16 @@ class KeysEndOrAreReportedTest {
         cluster = home.apply(manifest).awaitGreen();
         WITH_KEY.forEach(name -> users.await(ElasticUser.class, name, "Ready", "True", "Available", SOON));
         // It has its Secret two minutes before it is ready, because its role is in a file.
-        Waiting.until("the Secret busy", SOON, () -> "", () -> home.client()
-                        .secrets()
-                        .inNamespace(home.name())
-                        .withName("busy")
-                        .get()
-                != null);
+        Waiting.until(
+                "the Secret busy",
+                SOON,
+                () -> "",
+                () -> home.client()
+                                .secrets()
+                                .inNamespace(home.name())
+                                .withName("busy")
+                                .get()
+                        != null);
         busy = cluster.elasticAs(home.secret("busy", "username"), home.secret("busy", "password"));
 
         String ofBusy = createManyKeys();
@@ -117,8 +122,9 @@ class KeysEndOrAreReportedTest {
         ObjectNode document = (ObjectNode)
                 busy.get("/.security-7/_doc/" + key.path("id").asText()).path("_source");
         String valid = document.toString();
-        String expired =
-                document.put("expiration_time", document.path("creation_time").asLong() + 1).toString();
+        String expired = document.put(
+                        "expiration_time", document.path("creation_time").asLong() + 1)
+                .toString();
         busy.index(".security-7", 50_000, number -> number % 2 == 0 ? valid : expired);
         return key.path("encoded").asText();
     }
@@ -132,7 +138,10 @@ class KeysEndOrAreReportedTest {
         }
         KeyQuery query = new KeyQuery(UserNames.PREFIX, Set.of("file1"), unwanted, 1500);
         assertThat(cluster.elastic()
-                        .send("POST", "/_security/_query/api_key", KeySearch.of(query).toString())
+                        .send(
+                                "POST",
+                                "/_security/_query/api_key",
+                                KeySearch.of(query).toString())
                         .path("api_keys"))
                 .extracting(key -> key.path("name").asText())
                 .containsExactly(home.name() + "/second", home.name() + "/third");
@@ -175,7 +184,8 @@ class KeysEndOrAreReportedTest {
     }
 
     private void awaitEnd(String key) {
-        Waiting.until("the end of the key", END_OF_ACCESS, () -> "", () -> status(key).equals("401"));
+        Waiting.until(
+                "the end of the key", END_OF_ACCESS, () -> "", () -> status(key).equals("401"));
     }
 
     private void awaitMetric(int value) {
@@ -184,10 +194,13 @@ class KeysEndOrAreReportedTest {
     }
 
     private int validKeys() {
-        return cluster.elastic().send("POST", "/_security/_query/api_key", """
+        return cluster.elastic()
+                .send("POST", "/_security/_query/api_key", """
                         {"size": 0, "query": {"bool": {"filter": {"term": {"invalidated": false}},
                                                        "must_not": {"range": {"expiration": {"lte": "now"}}}}}}
-                        """).required("total").asInt();
+                        """)
+                .required("total")
+                .asInt();
     }
 
     private List<String> events(String reason) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Deleted volume claims")
 class DeletedClaimsTest {
     private static final int DOCUMENTS = 1000;
-    private static final ClusterManifest THREE = ClusterManifest.load("mixed")
-            .putInPool("node", "resources", NodeMemory.SMALL);
+    private static final ClusterManifest THREE =
+            ClusterManifest.load("mixed").putInPool("node", "resources", NodeMemory.SMALL);
 
     @Test
     @Tag("full")

@@ -29,6 +29,8 @@ final class CurrentStateRule {
     }
 
     private static long count(ShardTable shards, State state) {
-        return shards.notStarted().stream().filter(copy -> copy.state() == state).count();
+        return shards.notStarted().stream()
+                .filter(copy -> copy.state() == state)
+                .count();
     }
 }

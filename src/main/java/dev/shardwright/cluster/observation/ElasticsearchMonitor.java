@@ -86,7 +86,10 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
 
     /** Starts to poll a cluster, or changes how. It is cheap and idempotent: call it at every reconcile. */
     public void watch(ResourceID cluster, Target target, PollMode pollMode) {
-        clusters.computeIfAbsent(cluster, id -> new ElasticsearchWatch(id, target, pollMode, factory, scheduler, clock, () -> reportChange(id)))
+        clusters.computeIfAbsent(
+                        cluster,
+                        id -> new ElasticsearchWatch(
+                                id, target, pollMode, factory, scheduler, clock, () -> reportChange(id)))
                 .configure(target, pollMode);
     }
 

@@ -37,8 +37,6 @@ final class ElasticsearchWatch {
             ResourceID cluster,
             Target target,
             PollMode mode,
-
-            
             Function<Target, ElasticsearchApi.Connection> factory,
             PollScheduler scheduler,
             InstantSource clock,

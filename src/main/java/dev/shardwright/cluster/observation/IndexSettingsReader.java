@@ -30,7 +30,8 @@ final class IndexSettingsReader {
         List<String> all = shards.indices();
         return api.indices(all).then(ordinary -> {
             Map<String, IndexInfo> known = byName(ordinary);
-            List<String> others = all.stream().filter(name -> !known.containsKey(name)).toList();
+            List<String> others =
+                    all.stream().filter(name -> !known.containsKey(name)).toList();
             return keep(api, others, now).then(done -> {
                 kept.forEach((name, index) -> index.settings.ifPresent(
                         settings -> known.put(name, settings.withReplicas(shards.replicas(name)))));
@@ -42,7 +43,8 @@ final class IndexSettingsReader {
     private Reply<Done> keep(StateApi api, List<String> names, Instant now) {
         kept.keySet().retainAll(Set.copyOf(names));
         kept.values().removeIf(index -> Duration.between(index.at, now).abs().compareTo(KEPT_FOR) >= 0);
-        List<String> missing = names.stream().filter(name -> !kept.containsKey(name)).toList();
+        List<String> missing =
+                names.stream().filter(name -> !kept.containsKey(name)).toList();
         if (missing.isEmpty()) {
             return Reply.answer(new Done());
         }

@@ -206,7 +206,11 @@ final class DrainRules {
 
     /** @param left the space of each node that stays; it is reduced by the copies that the node gets */
     private static Optional<String> fit(
-            List<ShardCopy> moving, List<NodeView> staying, List<List<String>> tiers, Map<String, Long> left, PlanContext s) {
+            List<ShardCopy> moving,
+            List<NodeView> staying,
+            List<List<String>> tiers,
+            Map<String, Long> left,
+            PlanContext s) {
         List<ShardCopy> biggestFirst = new ArrayList<>(moving);
         biggestFirst.sort(Comparator.comparing((ShardCopy c) -> mostBytes(c, s).orElseThrow())
                 .reversed());

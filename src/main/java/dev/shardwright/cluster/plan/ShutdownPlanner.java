@@ -101,11 +101,12 @@ final class ShutdownPlanner {
                         || MoveRegistration.neededBy(n, s).isPresent())) {
             return Optional.of(true);
         }
-        return s.facts().map(known -> !ours(s).isEmpty()
-                || (s.details().shutdowns() instanceof Shutdowns.Blocked
-                        && known.writeBlocks().settings().isEmpty())
-                || !restarts(s, plans).isEmpty()
-                || !removals(s, plans).isEmpty());
+        return s.facts()
+                .map(known -> !ours(s).isEmpty()
+                        || (s.details().shutdowns() instanceof Shutdowns.Blocked
+                                && known.writeBlocks().settings().isEmpty())
+                        || !restarts(s, plans).isEmpty()
+                        || !removals(s, plans).isEmpty());
     }
 
     /** Readiness does not count for a node that is back: its readiness port opens only when the registration is gone. */

@@ -21,7 +21,8 @@ final class ShutdownRules {
             return Optional.of("its restart cannot be registered"
                     + (node.isKeptUnreadyByOthers()
                             ? ""
-                            : ", because " + NodeMessages.ofOthers(node.shutdown().orElseThrow())));
+                            : ", because "
+                                    + NodeMessages.ofOthers(node.shutdown().orElseThrow())));
         }
         return Optional.of(notRegistered("restart", s));
     }

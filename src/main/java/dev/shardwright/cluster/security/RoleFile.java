@@ -55,7 +55,8 @@ final class RoleFile {
      */
     static List<RoleDocument> definitions(Set<OperatorRole> roles) {
         return Stream.of(OperatorRole.values())
-                .filter(role -> role == OperatorRole.CONTENT || (role != OperatorRole.SNAPSHOTS && roles.contains(role)))
+                .filter(role ->
+                        role == OperatorRole.CONTENT || (role != OperatorRole.SNAPSHOTS && roles.contains(role)))
                 .map(role -> new RoleDocument(OPERATOR, role.yaml()))
                 .toList();
     }

@@ -77,7 +77,12 @@ public record Accounts(
                 .flatMap(String::lines)
                 .toList();
         return SecretData.text(Optional.of(secret), SEAL_KEY)
-                .map(sealKey -> new Accounts(sealKey, read(secret, TRUST, Distributed.class), accounts, former, read(secret, KEYS_TO_END, Instant.class)));
+                .map(sealKey -> new Accounts(
+                        sealKey,
+                        read(secret, TRUST, Distributed.class),
+                        accounts,
+                        former,
+                        read(secret, KEYS_TO_END, Instant.class)));
     }
 
     /** The next version. It remembers the accounts that it no longer has. */

@@ -34,10 +34,10 @@ interface HttpState extends StateApi {
     @Override
     default Reply<ClusterView> view() {
         return ask(Request.get(
-                        "/_cluster/state/master_node,nodes,metadata,blocks/" + NO_INDEX
-                                + "?master_timeout=3s&filter_path=" + NODES + "," + VOTES,
-                        ClusterJson.View.class,
-                        ClusterJson.View::view));
+                "/_cluster/state/master_node,nodes,metadata,blocks/" + NO_INDEX + "?master_timeout=3s&filter_path="
+                        + NODES + "," + VOTES,
+                ClusterJson.View.class,
+                ClusterJson.View::view));
     }
 
     /** A name of an index would limit the routing table too, so the voting configuration needs a second request. */
@@ -83,8 +83,8 @@ interface HttpState extends StateApi {
     /** Elasticsearch refuses the whole request if one index has a metadata block. The others are then named. */
     @Override
     default Reply<List<IndexInfo>> indices(List<String> all) {
-        return ask(IndexSettingsRequests.ofOrdinary()).then(ordinary -> ordinary.map(Reply::answer)
-                .orElseGet(() -> ask(IndexSettingsRequests.blocked())
+        return ask(IndexSettingsRequests.ofOrdinary())
+                .then(ordinary -> ordinary.map(Reply::answer).orElseGet(() -> ask(IndexSettingsRequests.blocked())
                         .then(blocked -> askAll(IndexSettingsRequests.ofOrdinary(all, blocked)))));
     }
 

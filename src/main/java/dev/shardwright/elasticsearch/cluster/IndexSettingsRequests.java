@@ -26,7 +26,8 @@ final class IndexSettingsRequests {
 
     /** The answer is empty if Elasticsearch refuses the request because an index has a metadata block. */
     static Request<Optional<List<IndexInfo>>> ofOrdinary() {
-        return Request.get(settingsOf(OrdinaryIndices.PATTERNS), ByIndex.class, answer -> Optional.of(answer.readable()))
+        return Request.get(
+                        settingsOf(OrdinaryIndices.PATTERNS), ByIndex.class, answer -> Optional.of(answer.readable()))
                 .as(Kind.TABLE)
                 .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(Optional.empty()) : Optional.empty());
     }
@@ -45,8 +46,8 @@ final class IndexSettingsRequests {
     /** The names of the indices with a metadata block. */
     static Request<Set<String>> blocked() {
         return Request.get(
-                "/_cluster/state/blocks?master_timeout=3s&filter_path=cluster_name,blocks.indices.*." + OrdinaryIndices.METADATA_BLOCK
-                        + ".retryable",
+                "/_cluster/state/blocks?master_timeout=3s&filter_path=cluster_name,blocks.indices.*."
+                        + OrdinaryIndices.METADATA_BLOCK + ".retryable",
                 Blocked.class,
                 Blocked::names);
     }

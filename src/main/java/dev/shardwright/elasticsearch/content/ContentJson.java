@@ -61,7 +61,9 @@ final class ContentJson {
         return values;
     }
 
-    record ClusterSettings(ObjectNode persistent, @JsonProperty("transient") ObjectNode temporary) {
+    record ClusterSettings(
+            ObjectNode persistent,
+            @JsonProperty("transient") ObjectNode temporary) {
         StoredSettings stored() {
             return new StoredSettings(withoutNulls(persistent), withoutNulls(temporary));
         }
@@ -82,7 +84,8 @@ final class ContentJson {
             return answer.entrySet().stream()
                     .filter(index -> names.contains(index.getKey()))
                     .map(index -> Map.entry(
-                            index.getKey(), new StoredIndex(true, index.getValue().used(), MissingNode.getInstance())))
+                            index.getKey(),
+                            new StoredIndex(true, index.getValue().used(), MissingNode.getInstance())))
                     .filter(index -> index.getValue().setting("index.uuid").isPresent()
                             && index.getValue().setting(CLOSED).isEmpty())
                     .toList();
@@ -105,7 +108,8 @@ final class ContentJson {
     record Definitions(Metadata metadata) {
         record Metadata(String clusterUuid, Optional<Map<String, Index>> indices) {}
 
-        record Index(String state, ObjectNode settings, Optional<Integer> routingNumShards, Optional<ObjectNode> mappings) {
+        record Index(
+                String state, ObjectNode settings, Optional<Integer> routingNumShards, Optional<ObjectNode> mappings) {
             /** The only key of the mappings is the name of the type, which old indices could choose. */
             StoredIndex stored() {
                 require(state.equals("open") || state.equals("close"), "the state of an index is not known");
@@ -144,7 +148,9 @@ final class ContentJson {
                                 .flatMap(ObjectNode::propertyStream)
                                 .map(Map.Entry::getKey)
                                 .collect(Collectors.toSet()),
-                        settings.map(all -> all.at("/index/lifecycle/rollover_alias").asText("")).orElse(""),
+                        settings.map(all -> all.at("/index/lifecycle/rollover_alias")
+                                        .asText(""))
+                                .orElse(""),
                         mappings.map(types -> types.findPath("_meta")).orElse(MissingNode.getInstance()));
             }
         }

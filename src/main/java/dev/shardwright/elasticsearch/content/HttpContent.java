@@ -84,15 +84,18 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     @Override
     public Reply<Outcome<Done>> deleteObject(ContentKind kind, String name) {
         Request<Done> request = Request.delete(path(kind) + "/" + encoded(name), ObjectNode.class, ContentJson::deleted)
-                .accepting(error -> NamedDefinitions.isNoSuchObject(error) ? Optional.of(new Done()) : Optional.empty());
+                .accepting(
+                        error -> NamedDefinitions.isNoSuchObject(error) ? Optional.of(new Done()) : Optional.empty());
         return client.askRefusable(Kind.SLOW, request, name);
     }
 
     @Override
     public Reply<Outcome<StoredSettings>> clusterSettings() {
-        return client.ask(
-                Request.get("/_cluster/settings?master_timeout=3s&flat_settings=true", ContentJson.ClusterSettings.class, ContentJson.ClusterSettings::stored)
-                        .refusable());
+        return client.ask(Request.get(
+                        "/_cluster/settings?master_timeout=3s&flat_settings=true",
+                        ContentJson.ClusterSettings.class,
+                        ContentJson.ClusterSettings::stored)
+                .refusable());
     }
 
     /** A key with * would reset all settings that match it. */
@@ -145,9 +148,9 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     @Override
     public Reply<Outcome<Primaries>> awaitPrimaries(String index) {
         String path = "/_cluster/health/" + encoded(index) + "?level=indices&master_timeout=3s&timeout=2s";
-        Function<String, Request<Primaries>> health = wait -> Request.get(
-                        path + wait, ContentJson.Health.class, answer -> answer.of(index))
-                .accepting(error -> error.status() == 408 ? Optional.of(Primaries.Starting) : Optional.empty());
+        Function<String, Request<Primaries>> health =
+                wait -> Request.get(path + wait, ContentJson.Health.class, answer -> answer.of(index))
+                        .accepting(error -> error.status() == 408 ? Optional.of(Primaries.Starting) : Optional.empty());
         return Outcome.then(
                 client.askRefusable(Kind.SLOW, health.apply(""), index),
                 now -> now == Primaries.Starting
@@ -228,14 +231,21 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     public Reply<Outcome<Done>> changeAlias(String alias, Map<String, ObjectNode> options, List<String> leaving) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode actions = body.putArray("actions");
-        leaving.forEach(
-                index -> actions.addObject().putObject("remove").put("index", index).put("alias", alias));
+        leaving.forEach(index ->
+                actions.addObject().putObject("remove").put("index", index).put("alias", alias));
         options.forEach((index, some) -> actions.addObject()
-                .set("add", some.deepCopy().remove(List.of("indices", "aliases")).put("index", index).put("alias", alias)));
+                .set(
+                        "add",
+                        some.deepCopy()
+                                .remove(List.of("indices", "aliases"))
+                                .put("index", index)
+                                .put("alias", alias)));
         String[] names = Stream.of(List.of(alias), options.keySet(), leaving)
                 .flatMap(Collection::stream)
                 .toArray(String[]::new);
         return client.askRefusable(
-                Kind.SLOW, Request.post("/_aliases" + PATIENT, body.toString(), ObjectNode.class, ContentJson::acknowledged), names);
+                Kind.SLOW,
+                Request.post("/_aliases" + PATIENT, body.toString(), ObjectNode.class, ContentJson::acknowledged),
+                names);
     }
 }

@@ -79,9 +79,8 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
         String all = definition.kind() == Definition.Kind.SynonymSet ? "?size=10000" : "";
         Request<Optional<JsonNode>> request = Request.get(
                         route.of(definition) + all, ObjectNode.class, answer -> DefinitionJson.one(definition, answer))
-                .accepting(error -> isNotOffered(error) || error.isAbsence()
-                        ? Optional.of(Optional.empty())
-                        : Optional.empty());
+                .accepting(error ->
+                        isNotOffered(error) || error.isAbsence() ? Optional.of(Optional.empty()) : Optional.empty());
         return needing(
                 route.read,
                 "read " + definition,

@@ -26,7 +26,8 @@ final class NamePattern {
             return names.getFirst();
         }
         String start = longest(names, String::startsWith);
-        List<String> rests = names.stream().map(name -> name.substring(start.length())).toList();
+        List<String> rests =
+                names.stream().map(name -> name.substring(start.length())).toList();
         String end = longest(rests, String::endsWith);
         List<String> middles = rests.stream()
                 .map(rest -> rest.substring(0, rest.length() - end.length()))

@@ -28,12 +28,18 @@ public record NamedDefinitions(ExactNameClient client) {
         String list = encoded(names);
         return switch (kind) {
             case Pipeline ->
-                read(kind, "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : encoded(NamePattern.of(names))), "read_pipeline");
+                read(
+                        kind,
+                        "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : encoded(NamePattern.of(names))),
+                        "read_pipeline");
             case IndexTemplate -> templates(kind, "/_index_template/", names);
             case ComponentTemplate -> templates(kind, "/_component_template/", names);
             // This API takes no pattern, and refuses a list if one policy is missing.
             case LifecyclePolicy ->
-                read(kind, "/_ilm/policy" + (names.size() == 1 ? "/" + list : "") + "?filter_path=*.policy", "read_ilm");
+                read(
+                        kind,
+                        "/_ilm/policy" + (names.size() == 1 ? "/" + list : "") + "?filter_path=*.policy",
+                        "read_ilm");
             default -> throw new IllegalArgumentException(kind + " is not read by names");
         };
     }
@@ -61,7 +67,9 @@ public record NamedDefinitions(ExactNameClient client) {
                     return isNoSuchObject(error) ? Optional.of(Optional.of(Map.of())) : Optional.empty();
                 });
         return HttpDefinitions.needing(
-                privilege, "read " + kind + "/*", client.ask(request.as(Kind.TABLE).refusable()));
+                privilege,
+                "read " + kind + "/*",
+                client.ask(request.as(Kind.TABLE).refusable()));
     }
 
     /** Whether an error says that the named object does not exist, and not that something else is missing. */

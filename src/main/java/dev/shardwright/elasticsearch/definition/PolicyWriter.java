@@ -129,10 +129,13 @@ public record PolicyWriter(ExactNameClient client) {
 
     /** Elasticsearch refuses to list the privileges of an API key that has roles of its own. */
     private static Request<Boolean> managesAny() {
-        return Request.get("/_security/user/_privileges?filter_path=indices.privileges", ObjectNode.class, answer -> answer.path("indices")
-                        .valueStream()
-                        .flatMap(entry -> entry.path("privileges").valueStream())
-                        .anyMatch(privilege -> Set.of("all", MANAGE).contains(privilege.asText())))
+        return Request.get(
+                        "/_security/user/_privileges?filter_path=indices.privileges",
+                        ObjectNode.class,
+                        answer -> answer.path("indices")
+                                .valueStream()
+                                .flatMap(entry -> entry.path("privileges").valueStream())
+                                .anyMatch(privilege -> Set.of("all", MANAGE).contains(privilege.asText())))
                 .accepting(error -> error.is(400, "illegal_argument_exception") ? Optional.of(true) : Optional.empty());
     }
 

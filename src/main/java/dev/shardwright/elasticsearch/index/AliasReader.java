@@ -30,8 +30,7 @@ record AliasReader(ExactNameClient client) {
         catalog.indices().forEach((name, index) -> index.aliasNames()
                 .forEach(alias -> all.add(AliasInfo.withUnknownWriteIndex(alias, name))));
         return client.ask(request(WITHOUT_DOTS)
-                        .accepting(error ->
-                                OrdinaryIndices.isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
+                        .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
                 .then(most -> byName(missingIn(most, all, catalog))
                         .then(others -> Reply.answer(merged(List.of(most, others, all)))));
     }

@@ -23,7 +23,6 @@ final class CatalogJson {
     /** The routing table and the blocks. They name all indices, whatever the user may see. */
     record Names(String stateUuid, Optional<ByIndex> routingTable, Optional<ByIndex> blocks) {
         private static final String CLOSED = "4";
-        
 
         record ByIndex(Map<String, JsonNode> indices) {}
 

@@ -48,7 +48,13 @@ public record CatalogReader(ExactNameClient client, MetadataReads metadata) {
             ",",
             prefixed("metadata.indices.*.", "state", "system", "aliases", "settings")
                     + withoutLargeSettings("metadata.indices.*.settings."),
-            prefixed("metadata.data_stream.data_stream.*.", "indices", "failure_indices", "hidden", "system", "lifecycle"),
+            prefixed(
+                    "metadata.data_stream.data_stream.*.",
+                    "indices",
+                    "failure_indices",
+                    "hidden",
+                    "system",
+                    "lifecycle"),
             prefixed("metadata.data_stream.data_stream_aliases.*.", "data_streams", "write_data_stream"));
 
     /** With these problems, the server may still answer a request for the whole metadata. */
@@ -90,9 +96,8 @@ public record CatalogReader(ExactNameClient client, MetadataReads metadata) {
     /** The lifecycle of a data stream, as a request can set it; empty if it has none. */
     Reply<Outcome<Optional<ObjectNode>>> lifecycle(String stream) {
         String fields = prefixed("metadata.data_stream.data_stream.*.", "indices", "lifecycle");
-        return Outcome.map(
-                metadata.of(List.of(stream), fields, State.class),
-                parts -> parts.getFirst().lifecycle(stream));
+        return Outcome.map(metadata.of(List.of(stream), fields, State.class), parts -> parts.getFirst()
+                .lifecycle(stream));
     }
 
     private Reply<Outcome<Catalog>> cheaply() {
@@ -116,9 +121,8 @@ public record CatalogReader(ExactNameClient client, MetadataReads metadata) {
                 ordinary.put(index.name(), index.aliases());
             }
         }
-        streams.stream()
-                .filter(stream -> !stream.system())
-                .forEach(stream -> stream.all().forEach(index -> ordinary.put(index, Optional.empty())));
+        streams.stream().filter(stream -> !stream.system()).forEach(stream -> stream.all()
+                .forEach(index -> ordinary.put(index, Optional.empty())));
         if (names.all().stream().anyMatch(name -> OrdinaryIndices.includes(name) && !ordinary.containsKey(name))) {
             return incomplete();
         }

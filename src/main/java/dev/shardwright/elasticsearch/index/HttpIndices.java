@@ -96,7 +96,7 @@ public interface HttpIndices extends IndexApi {
         String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
         return Outcome.then(catalogReader().lifecycle(stream), lifecycle -> lifecycle
                 .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
-                        .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
+                .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
     }
 
     @Override
@@ -343,13 +343,12 @@ public interface HttpIndices extends IndexApi {
 
     /** Other distributions have none. A user without the privilege read_ilm can still see them in the cluster state. */
     private Reply<Optional<Set<String>>> lifecyclePolicies() {
-        Reply<Optional<Set<String>>> listed = client().ask(
-                        Request.getMap("/_ilm/policy?filter_path=*.version", JsonNode.class, FeaturesJson::policies)
-                                .accepting(error ->
-                                        error.isNoSuchRequest() || error.is(400, "invalid_index_name_exception")
-                                                ? Optional.of(Optional.empty())
-                                                : Optional.empty())
-                                .as(Kind.SLOW));
+        Reply<Optional<Set<String>>> listed = client().ask(Request.getMap(
+                        "/_ilm/policy?filter_path=*.version", JsonNode.class, FeaturesJson::policies)
+                .accepting(error -> error.isNoSuchRequest() || error.is(400, "invalid_index_name_exception")
+                        ? Optional.of(Optional.empty())
+                        : Optional.empty())
+                .as(Kind.SLOW));
         if (!(listed instanceof Reply.Failure<?> failure) || failure.problem() != FailureKind.FORBIDDEN) {
             return listed;
         }

@@ -91,7 +91,8 @@ public final class MetadataReads {
         last.remove(fields);
         return Outcome.map(reply, parts -> {
             Optional<String> state = parts.getFirst().stateUuid();
-            if (state.isPresent() && parts.stream().allMatch(part -> part.stateUuid().equals(state))) {
+            if (state.isPresent()
+                    && parts.stream().allMatch(part -> part.stateUuid().equals(state))) {
                 last.put(fields, new Known(names, state, parts));
             }
             return parts;

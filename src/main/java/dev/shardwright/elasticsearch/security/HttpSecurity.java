@@ -33,7 +33,6 @@ import java.util.stream.Collectors;
 /** The security API over HTTP. */
 public final class HttpSecurity implements SecurityApi {
     private static final String MARK = "shardwright";
-    
 
     private static final String QUERY = "/_security/_query/api_key?filter_path=count,api_keys.id,api_keys.username,"
             + "api_keys.realm,api_keys.creation";
@@ -71,18 +70,14 @@ public final class HttpSecurity implements SecurityApi {
                 return Reply.answer(new Done());
             }
             JsonNode error = errorDetails.orElseGet(MissingNode::getInstance).path(0);
-            String cause = error.at("/caused_by/reason").asText(error.path("reason").asText());
+            String cause =
+                    error.at("/caused_by/reason").asText(error.path("reason").asText());
             return Reply.failure(FailureKind.UNEXPECTED, PlainText.of(cause));
         }
     }
 
     /** @param metadata an application can write anything there */
-    private record Key(
-            String id,
-            String username,
-            String realm,
-            long creation,
-            Optional<JsonNode> metadata) {
+    private record Key(String id, String username, String realm, long creation, Optional<JsonNode> metadata) {
         KeyInfo info() {
             List<String> roles = new ArrayList<>();
             metadata.ifPresent(all -> all.path(MARK).path("roles").forEach(role -> roles.add(role.asText())));

@@ -65,12 +65,13 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     /** A takeover must see the registrations of the old owner. */
     private Reply<Shutdowns> shutdowns() {
-        return cluster.shutdowns().then(shutdowns -> shutdowns instanceof Shutdowns.Blocked
-                ? Reply.failure(
-                        FailureKind.BLOCKED,
-                        "The cluster is read-only. Set cluster.blocks.read_only and cluster.blocks.read_only_allow_delete"
-                                + " to null.")
-                : Reply.answer(shutdowns));
+        return cluster.shutdowns()
+                .then(shutdowns -> shutdowns instanceof Shutdowns.Blocked
+                        ? Reply.failure(
+                                FailureKind.BLOCKED,
+                                "The cluster is read-only. Set cluster.blocks.read_only and cluster.blocks.read_only_allow_delete"
+                                        + " to null.")
+                        : Reply.answer(shutdowns));
     }
 
     private Reply<JsonNode> settings() {

@@ -43,7 +43,8 @@ public record KibanaConditions(
         List<StalledRule.Wait> waits = new ArrayList<>();
         Optional<Finding> work = work();
         if (work.isPresent()) {
-            // A wait of a Kibana can have progress, so WaitRule measures its time. A long one is the problem NoProgress.
+            // A wait of a Kibana can have progress, so WaitRule measures its time. A long one is the problem
+            // NoProgress.
             waits.add(new StalledRule.Wait(work.get().reason(), work.get().message(), Urgency.Never));
         }
         Optional<Finding> problem = problem().or(this::longWait);

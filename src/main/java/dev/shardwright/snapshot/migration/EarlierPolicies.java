@@ -46,7 +46,8 @@ record EarlierPolicies(
 
     /** Each keeps the content that it has now, and a deleted one stays deleted. */
     static void save(Migration migration, TargetCluster target) {
-        Map<String, JsonNode> stored = target.require(api -> api.contentApi().objects(ContentKind.LifecyclePolicy, copied(migration)))
+        Map<String, JsonNode> stored = target.require(
+                        api -> api.contentApi().objects(ContentKind.LifecyclePolicy, copied(migration)))
                 .orElse(Map.of());
         for (String name : copied(migration)) {
             if (stored.get(name) instanceof ObjectNode policy) {

@@ -58,8 +58,7 @@ public final class MigrationReconciler
         if (isOver) {
             references.releaseSecrets(resource);
         }
-        boolean isDone =
-                isOver
+        boolean isDone = isOver
                 && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration())
                 && !EarlierPolicies.areDue(resource);
         return reconcile(resource, context, isDone, run -> {

@@ -43,11 +43,8 @@ class ElasticsearchChangesTest {
     private final VirtualClock time = new VirtualClock();
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
     private final List<ResourceID> notifications = new ArrayList<>();
-    private final ElasticsearchMonitor monitor = new ElasticsearchMonitor(
-            time,
-            target -> fake,
-            notifications::add,
-            new VirtualScheduler(time, () -> 0));
+    private final ElasticsearchMonitor monitor =
+            new ElasticsearchMonitor(time, target -> fake, notifications::add, new VirtualScheduler(time, () -> 0));
 
     @AfterEach
     void close() {

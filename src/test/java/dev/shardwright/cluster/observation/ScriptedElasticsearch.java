@@ -91,10 +91,10 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                         false,
                         nodes.size(),
                         1,
- activeShards,
- 0,
- initializingShards,
- unassignedShards,
+                        activeShards,
+                        0,
+                        initializingShards,
+                        unassignedShards,
                         0,
                         0));
     }
@@ -106,7 +106,14 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
 
     private ClusterView members() {
         return new ClusterView(
-                "es", Optional.of("uuid"), true, Optional.of(masterName), nodes, List.of("id-m-0"), exclusions, writeBlocks);
+                "es",
+                Optional.of("uuid"),
+                true,
+                Optional.of(masterName),
+                nodes,
+                List.of("id-m-0"),
+                exclusions,
+                writeBlocks);
     }
 
     @Override

@@ -29,8 +29,8 @@ class WaitingForNodesTest {
 
     private final VirtualClock time = new VirtualClock();
     private final ScriptedElasticsearch fake = new ScriptedElasticsearch(time);
-    private final ElasticsearchMonitor monitor = new ElasticsearchMonitor(
-            time, target -> fake, changed -> {}, new VirtualScheduler(time, () -> 0));
+    private final ElasticsearchMonitor monitor =
+            new ElasticsearchMonitor(time, target -> fake, changed -> {}, new VirtualScheduler(time, () -> 0));
 
     @BeforeEach
     void readOnce() {

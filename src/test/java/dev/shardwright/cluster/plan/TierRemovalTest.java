@@ -56,9 +56,11 @@ class TierRemovalTest {
 
     @Test
     void roleDataIsEveryTier() {
-        Scene scene = Scene.running(MASTERS, HOT, "old 1 data").wants(MASTERS, HOT).answers(a -> a.shutdowns()
-                .shards("logs/0: es-old-0")
-                .indexSetting("logs", "include._tier_preference", "data_warm,data_hot"));
+        Scene scene = Scene.running(MASTERS, HOT, "old 1 data")
+                .wants(MASTERS, HOT)
+                .answers(a -> a.shutdowns()
+                        .shards("logs/0: es-old-0")
+                        .indexSetting("logs", "include._tier_preference", "data_warm,data_hot"));
         assertThat(scene.steps())
                 .containsExactly(new RegisterRemoval("id-es-old-0", REASON), new Drain(Set.of("es-old-0")));
     }

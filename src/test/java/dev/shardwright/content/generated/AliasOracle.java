@@ -19,14 +19,16 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
     static boolean isContradictory(ClusterContentStatus status, String index) {
         return status.problems().stream()
                 .filter(problem -> problem.object().equals("indices/" + index))
-                .anyMatch(problem -> problem.message().matches(".*(more than one write index|is_hidden set to true on).*"));
+                .anyMatch(problem ->
+                        problem.message().matches(".*(more than one write index|is_hidden set to true on).*"));
     }
 
     /** Whether the index has its declared aliases, or has lost them to an index of others with a warning. */
     boolean areInEffect(String index, boolean hasShards, boolean hasOtherProblem) {
         List<String> problems = Story.reasons(status.problems(), "indices/" + index);
         boolean areAll = true;
-        for (Map.Entry<String, JsonNode> alias : spec.path(index).path("aliases").properties()) {
+        for (Map.Entry<String, JsonNode> alias :
+                spec.path(index).path("aliases").properties()) {
             JsonNode has = options(after, index, alias.getKey());
             List<String> open = declared(index, alias.getKey())
                     .propertyStream()
@@ -38,12 +40,17 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
             areAll &= isExcused || (has.isObject() && open.isEmpty());
         }
         if (!areAll) {
-            boolean waits = problems.contains("DependencyNotApplied") && (!hasShards || status.problems().stream()
-                    .anyMatch(problem -> !problem.reason().equals("DependencyNotApplied")));
-            boolean needsAbsentIndex = spec.propertyStream().anyMatch(other -> !after.has(other.getKey())) && !problems.isEmpty();
-            assertThat(waits || needsAbsentIndex || problems.contains("NameTaken") || isContradictory(status, index)
-                            
-|| hasOtherProblem)
+            boolean waits = problems.contains("DependencyNotApplied")
+                    && (!hasShards
+                            || status.problems().stream()
+                                    .anyMatch(problem -> !problem.reason().equals("DependencyNotApplied")));
+            boolean needsAbsentIndex =
+                    spec.propertyStream().anyMatch(other -> !after.has(other.getKey())) && !problems.isEmpty();
+            assertThat(waits
+                            || needsAbsentIndex
+                            || problems.contains("NameTaken")
+                            || isContradictory(status, index)
+                            || hasOtherProblem)
                     .as("a reason why %s lacks an alias in %s", index, after)
                     .isTrue();
         }
@@ -51,11 +58,14 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
     }
 
     private boolean isLeftAlone(String index, String alias) {
-        boolean hasMoved = holders(specBefore, alias).stream().anyMatch(other -> options(before, other, alias).isObject());
-        boolean isNewDeclaration = hasMoved && !options(specBefore, index, alias).isObject();
+        boolean hasMoved = holders(specBefore, alias).stream()
+                .anyMatch(other -> options(before, other, alias).isObject());
+        boolean isNewDeclaration =
+                hasMoved && !options(specBefore, index, alias).isObject();
         return Story.reasons(status.warnings(), "indices/" + index).contains("LeftAlone")
                 && !isNewDeclaration
-                && holders(after, alias).stream().anyMatch(other -> !options(spec, other, alias).isObject());
+                && holders(after, alias).stream()
+                        .anyMatch(other -> !options(spec, other, alias).isObject());
     }
 
     void assertRestIsUnchanged() {
@@ -71,11 +81,15 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
         JsonNode has = options(after, index, alias);
         boolean isDeclared = options(spec, index, alias).isObject();
         if (old.isMissingNode()) {
-            assertThat(has.isMissingNode() || isDeclared).as("%s has got %s", index, alias).isTrue();
+            assertThat(has.isMissingNode() || isDeclared)
+                    .as("%s has got %s", index, alias)
+                    .isTrue();
             return;
         }
-        Optional<String> heir = writeIndex(after, alias).or(() -> holders(after, alias).stream().findFirst())
-                .filter(other -> !other.equals(index) && options(spec, other, alias).isObject());
+        Optional<String> heir = writeIndex(after, alias)
+                .or(() -> holders(after, alias).stream().findFirst())
+                .filter(other ->
+                        !other.equals(index) && options(spec, other, alias).isObject());
         if (has.isMissingNode()) {
             assertThat(!isDeclared && heir.isPresent() && holders(spec, alias).size() == 1)
                     .as("%s has lost %s", index, alias)
@@ -98,9 +112,12 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
             return !flag.isMissingNode() && !flag.asBoolean();
         });
         boolean isReported = status.warnings().stream()
-                .anyMatch(warning -> warning.reason().equals("NoWriteIndex") && warning.message().contains(alias));
+                .anyMatch(warning -> warning.reason().equals("NoWriteIndex")
+                        && warning.message().contains(alias));
         if (writeIndex(before, alias).isPresent() && !isWanted && !isReported) {
-            assertThat(writeIndex(after, alias)).as("the write index of %s in %s", alias, after).isPresent();
+            assertThat(writeIndex(after, alias))
+                    .as("the write index of %s in %s", alias, after)
+                    .isPresent();
         }
     }
 
@@ -108,14 +125,21 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
     private void assertMoved(String alias) {
         List<String> from = holders(specBefore, alias);
         List<String> to = holders(spec, alias);
-        if (from.size() != 1 || to.size() != 1 || from.equals(to) || !holders(before, alias).equals(from)) {
+        if (from.size() != 1
+                || to.size() != 1
+                || from.equals(to)
+                || !holders(before, alias).equals(from)) {
             return;
         }
         ObjectNode declared = declared(to.getFirst(), alias);
-        if (holders(after, alias).contains(to.getFirst()) && !declared.path(WRITES).equals(BooleanNode.FALSE)) {
+        if (holders(after, alias).contains(to.getFirst())
+                && !declared.path(WRITES).equals(BooleanNode.FALSE)) {
             assertThat(holders(after, alias)).as("the indices of %s", alias).isEqualTo(to);
-            JsonNode filter = declared.has("filter") ? declared.get("filter") : options(before, from.getFirst(), alias).path("filter");
-            assertThat(text(options(after, to.getFirst(), alias).path("filter"))).isEqualTo(text(filter));
+            JsonNode filter = declared.has("filter")
+                    ? declared.get("filter")
+                    : options(before, from.getFirst(), alias).path("filter");
+            assertThat(text(options(after, to.getFirst(), alias).path("filter")))
+                    .isEqualTo(text(filter));
         }
     }
 

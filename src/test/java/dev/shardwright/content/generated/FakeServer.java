@@ -49,8 +49,10 @@ final class FakeServer implements Server {
             return object(method, KINDS.get(parent), last, body);
         }
         String index = path.split("/", -1)[1];
-        return switch (method + " " + (path.contains("/_alias/") ? "_alias" : last.matches("_.*|settings") ? last : "")) {
-            case "GET settings" -> found(Server.object().set("persistent", Server.object().setAll(fake.persistent)));
+        return switch (method + " "
+                + (path.contains("/_alias/") ? "_alias" : last.matches("_.*|settings") ? last : "")) {
+            case "GET settings" ->
+                found(Server.object().set("persistent", Server.object().setAll(fake.persistent)));
             case "PUT settings" -> answer(fake.putClusterSettings(map(body.get("persistent"))));
             case "GET " -> found(indices());
             case "PUT " -> answer(fake.createIndex(index, body));
@@ -60,7 +62,8 @@ final class FakeServer implements Server {
             case "DELETE _alias" -> answer(fake.changeAlias(last, Map.of(), List.of(index)));
             case "POST _aliases" -> {
                 ObjectNode add = body.withObject("/actions/0/add");
-                yield answer(fake.changeAlias(add.remove("alias").asText(), Map.of(add.remove("index").asText(), add), List.of()));
+                yield answer(fake.changeAlias(
+                        add.remove("alias").asText(), Map.of(add.remove("index").asText(), add), List.of()));
             }
             default -> throw new IllegalArgumentException(method + " " + path);
         };
@@ -77,12 +80,14 @@ final class FakeServer implements Server {
             return MISSING;
         }
         JsonNode stored = fake.of(kind).get(name).deepCopy();
-        return found(switch (kind) {
-            case ComponentTemplate -> Server.object().set("component_template", stored);
-            case IndexTemplate -> Server.object().set("index_template", stored);
-            case LifecyclePolicy -> Server.object().set(name, Server.object().set("policy", stored));
-            default -> Server.object().set(name, stored);
-        });
+        return found(
+                switch (kind) {
+                    case ComponentTemplate -> Server.object().set("component_template", stored);
+                    case IndexTemplate -> Server.object().set("index_template", stored);
+                    case LifecyclePolicy ->
+                        Server.object().set(name, Server.object().set("policy", stored));
+                    default -> Server.object().set(name, stored);
+                });
     }
 
     private JsonNode indices() {
@@ -109,7 +114,13 @@ final class FakeServer implements Server {
                 .filter(name -> fake.indices.get(name).aliases.containsKey(alias))
                 .toList();
         for (String name : holders) {
-            if (name.matches("g-[0-9]+") && fake.indices.get(name).aliases.get(alias).path("is_write_index").asBoolean(holders.size() == 1)) {
+            if (name.matches("g-[0-9]+")
+                    && fake.indices
+                            .get(name)
+                            .aliases
+                            .get(alias)
+                            .path("is_write_index")
+                            .asBoolean(holders.size() == 1)) {
                 String next = "g-%06d".formatted(Integer.parseInt(name.substring(2)) + 1);
                 if (!fake.indices.containsKey(next)) {
                     fake.rollOver(alias, name, next);

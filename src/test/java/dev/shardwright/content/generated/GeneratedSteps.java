@@ -40,7 +40,8 @@ public final class GeneratedSteps {
 
     private void story(long seed) {
         Vocabulary words = new Vocabulary(new Random(new SplittableRandom(seed).nextLong()), server.isReal());
-        Story story = seed % 5 == 0 ? new ObjectStory(server, words, seed / 5, normalForms) : new IndexStory(server, words);
+        Story story =
+                seed % 5 == 0 ? new ObjectStory(server, words, seed / 5, normalForms) : new IndexStory(server, words);
         try {
             story.begin();
             for (int step = 0; step < STEPS_OF_A_STORY; step++) {

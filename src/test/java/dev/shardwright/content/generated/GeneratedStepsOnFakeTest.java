@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 class GeneratedStepsOnFakeTest {
     @Test
     void thePropertiesHoldOnTheFake() {
-        assertThat(new GeneratedSteps(new FakeServer()).run(1, 1500))
-                .containsKeys("Applied", "ObjectRefused");
+        assertThat(new GeneratedSteps(new FakeServer()).run(1, 1500)).containsKeys("Applied", "ObjectRefused");
     }
 }

@@ -39,20 +39,26 @@ final class IndexOracle {
     /** Returns whether everything declared is in effect, or is left alone for a reason that the status names. */
     boolean judge(JsonNode specBefore, JsonNode spec, JsonNode before, ClusterContentStatus status) {
         JsonNode after = indices();
-        before.forEachEntry((name, old) -> assertThat(after.has(name)).as("%s exists", name).isTrue());
+        before.forEachEntry(
+                (name, old) -> assertThat(after.has(name)).as("%s exists", name).isTrue());
         AliasOracle aliases = new AliasOracle(specBefore, spec, before, after, status);
         aliases.assertRestIsUnchanged();
         boolean isAllInEffect = true;
         for (Map.Entry<String, JsonNode> index : after.properties()) {
             String name = index.getKey();
-            assertThat(before.has(name) || spec.has(name)).as("%s is declared", name).isTrue();
+            assertThat(before.has(name) || spec.has(name))
+                    .as("%s is declared", name)
+                    .isTrue();
             assertThat(deleted).as("deleted indices").doesNotContain(name);
             JsonNode old = before.has(name) ? before.get(name) : index.getValue();
             boolean hasMappings = hasMappings(name, spec.path(name).path("mappings"), old, index.getValue());
             boolean hasSettings = hasSettings(name, spec.path(name).path("settings"), old, index.getValue());
-            boolean isInEffect = aliases.areInEffect(name, hasShards, !hasMappings || !hasSettings) && hasMappings && hasSettings;
+            boolean isInEffect =
+                    aliases.areInEffect(name, hasShards, !hasMappings || !hasSettings) && hasMappings && hasSettings;
             List<String> problems = Story.reasons(status.problems(), "indices/" + name);
-            assertThat(problems.isEmpty()).as("no problem of %s in %s", name, after).isEqualTo(isInEffect);
+            assertThat(problems.isEmpty())
+                    .as("no problem of %s in %s", name, after)
+                    .isEqualTo(isInEffect);
             if (hasMappings && hasSettings) {
                 assertThat(problems).as(name).doesNotContain("NeedsNewIndex");
             }
@@ -68,8 +74,11 @@ final class IndexOracle {
 
     private boolean mayBeAbsent(String name, JsonNode body, JsonNode after, ClusterContentStatus status) {
         if (Story.reasons(status.warnings(), "indices/" + name).contains("IndexGone")) {
-            boolean hasRolledOver = name.equals("g-000001") && after.propertyStream().anyMatch(other -> other.getKey().startsWith("g-0"));
-            assertThat(deleted.contains(name) || hasRolledOver).as("%s is gone", name).isTrue();
+            boolean hasRolledOver = name.equals("g-000001")
+                    && after.propertyStream().anyMatch(other -> other.getKey().startsWith("g-0"));
+            assertThat(deleted.contains(name) || hasRolledOver)
+                    .as("%s is gone", name)
+                    .isTrue();
             return true;
         }
         ObjectNode request = Server.object();
@@ -89,7 +98,9 @@ final class IndexOracle {
         if (mappings.isNormalForm(has, wanted) && MappingOracle.hasOrder(has, before.path("mappings"), declared)) {
             return true;
         }
-        assertThat(has).as("the mappings of %s are not %s, and so must be unchanged", index, wanted).isEqualTo(before.path("mappings"));
+        assertThat(has)
+                .as("the mappings of %s are not %s, and so must be unchanged", index, wanted)
+                .isEqualTo(before.path("mappings"));
         declared.path("runtime").forEachEntry((name, field) -> {
             if (field.isNull()) {
                 wanted.withObjectProperty("runtime").putNull(name);
@@ -104,7 +115,9 @@ final class IndexOracle {
         flatten("", declared, wanted);
         ObjectNode restBefore = before.get("settings").deepCopy();
         ObjectNode rest = after.get("settings").deepCopy();
-        assertThat(rest.remove(wanted.keySet())).as("other settings of %s", index).isEqualTo(restBefore.remove(wanted.keySet()));
+        assertThat(rest.remove(wanted.keySet()))
+                .as("other settings of %s", index)
+                .isEqualTo(restBefore.remove(wanted.keySet()));
         ObjectNode open = Server.object();
         wanted.forEach((key, value) -> {
             if (!hasSetting(index, key, value, after.get("settings").path(key))) {
@@ -120,7 +133,8 @@ final class IndexOracle {
         boolean isAbsent = stored.isMissingNode() || stored.isNull();
         if (value.isNull()) {
             return isAbsent
-                    || (key.matches("index.number_of_(shards|replicas)") && stored.asText().equals("1"))
+                    || (key.matches("index.number_of_(shards|replicas)")
+                            && stored.asText().equals("1"))
                     || (key.endsWith("_tier_preference") && stored.asText().equals("data_content"));
         }
         if (!isAbsent) {
@@ -131,13 +145,17 @@ final class IndexOracle {
         }
         JsonNode used = key.equals("index.number_of_routing_shards")
                 ? server.get("/_cluster/state/metadata/" + index).findPath("routing_num_shards")
-                : defaults.computeIfAbsent(key, unused -> server.get("/" + index + "/_settings?include_defaults=true&flat_settings=true").findPath(key));
+                : defaults.computeIfAbsent(
+                        key, unused -> server.get("/" + index + "/_settings?include_defaults=true&flat_settings=true")
+                                .findPath(key));
         return !used.isMissingNode() && plain(value).equals(plain(used));
     }
 
     /** The value of a setting without its notation. */
     static String plain(JsonNode value) {
-        String text = value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")) : value.asText();
+        String text = value.isArray()
+                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                : value.asText();
         return text.replaceFirst("^([0-9]+)\\.0$", "$1");
     }
 

@@ -43,7 +43,8 @@ final class IndexStory extends Story {
                 words.changeMappings(more.withObject("/template/mappings"));
             }
             words.change(more.withObject("/template/settings").putObject("index"), words.words("/dynamicSettings"));
-            assertThat(other("PUT", TEMPLATE, more) || other("PUT", TEMPLATE, template)).isTrue();
+            assertThat(other("PUT", TEMPLATE, more) || other("PUT", TEMPLATE, template))
+                    .isTrue();
         }
         if (words.chance(50)) {
             other("PUT", "/" + NAMES.getFirst() + "?wait_for_active_shards=0", body(words.below(8)));
@@ -139,7 +140,9 @@ final class IndexStory extends Story {
         }
         parts.path("aliases").forEachEntry((alias, options) -> {
             ObjectNode request = Server.object();
-            request.putArray("actions").addObject().set("add", ((ObjectNode) options).put("index", index).put("alias", alias));
+            request.putArray("actions")
+                    .addObject()
+                    .set("add", ((ObjectNode) options).put("index", index).put("alias", alias));
             other("POST", "/_aliases", request);
         });
     }

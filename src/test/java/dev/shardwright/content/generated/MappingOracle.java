@@ -113,13 +113,20 @@ final class MappingOracle {
 
     /** The declared dynamic templates have their declared order, and the others have kept theirs. */
     static boolean hasOrder(JsonNode has, JsonNode before, JsonNode declared) {
-        List<String> wanted = names(declared).stream().filter(names(has)::contains).toList();
+        List<String> wanted =
+                names(declared).stream().filter(names(has)::contains).toList();
         Predicate<String> isOther = name -> !names(declared).contains(name);
         return names(has).stream().filter(wanted::contains).toList().equals(wanted)
-                && names(has).stream().filter(isOther).toList().equals(names(before).stream().filter(isOther).toList());
+                && names(has).stream()
+                        .filter(isOther)
+                        .toList()
+                        .equals(names(before).stream().filter(isOther).toList());
     }
 
     private static List<String> names(JsonNode mappings) {
-        return mappings.path(TEMPLATES).valueStream().map(template -> template.fieldNames().next()).toList();
+        return mappings.path(TEMPLATES)
+                .valueStream()
+                .map(template -> template.fieldNames().next())
+                .toList();
     }
 }

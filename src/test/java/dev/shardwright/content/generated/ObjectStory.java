@@ -127,12 +127,13 @@ final class ObjectStory extends Story {
         if (!answer.isAccepted()) {
             return MissingNode.getInstance();
         }
-        ObjectNode object = (ObjectNode) switch (kind) {
-            case "componentTemplates" -> answer.body().findValue("component_template");
-            case "indexTemplates" -> answer.body().findValue("index_template");
-            case "lifecyclePolicies" -> answer.body().get(name).get("policy");
-            default -> answer.body().get(name);
-        };
+        ObjectNode object = (ObjectNode)
+                switch (kind) {
+                    case "componentTemplates" -> answer.body().findValue("component_template");
+                    case "indexTemplates" -> answer.body().findValue("index_template");
+                    case "lifecyclePolicies" -> answer.body().get(name).get("policy");
+                    default -> answer.body().get(name);
+                };
         object.properties().removeIf(field -> field.getKey().matches("(created|modified)_date.*"));
         object.withObjectProperty(kind.startsWith("role") ? "metadata" : "_meta")
                 .properties()

@@ -28,7 +28,9 @@ public interface Server {
 
     default JsonNode require(String method, String path, JsonNode body) {
         Answer answer = send(method, path, body);
-        assertThat(answer.isAccepted()).as("%s %s %s: %s", method, path, body, answer).isTrue();
+        assertThat(answer.isAccepted())
+                .as("%s %s %s: %s", method, path, body, answer)
+                .isTrue();
         return answer.body();
     }
 

@@ -13,11 +13,12 @@ import java.util.Random;
 final class Vocabulary {
     static final List<String> ALIASES = List.of("g-main", "g-side");
 
-    private static final JsonNode WORDS = Serialization.unmarshal(
-            Vocabulary.class.getResourceAsStream("/content/vocabulary.yaml"), JsonNode.class);
+    private static final JsonNode WORDS =
+            Serialization.unmarshal(Vocabulary.class.getResourceAsStream("/content/vocabulary.yaml"), JsonNode.class);
 
     /** Few names, so that the spec, documents, templates and others meet in the same fields. */
-    private static final List<String> FIELDS = List.of("a", "b", "c", "d", "o", "n", "o.a", "o.e", "n.a", "n.b", "o.p.a");
+    private static final List<String> FIELDS =
+            List.of("a", "b", "c", "d", "o", "n", "o.a", "o.e", "n.a", "n.b", "o.p.a");
 
     private final Random random;
     private final boolean isReal;
@@ -70,7 +71,9 @@ final class Vocabulary {
         if (isReal && part < 55) {
             changeMappings(body.withObjectProperty("mappings"));
         } else if (part < 75) {
-            change(body.withObjectProperty("settings"), words(isReal && chance(45) ? "/otherSettings" : "/dynamicSettings"));
+            change(
+                    body.withObjectProperty("settings"),
+                    words(isReal && chance(45) ? "/otherSettings" : "/dynamicSettings"));
         } else {
             changeAlias(body.withObjectProperty("aliases"));
         }

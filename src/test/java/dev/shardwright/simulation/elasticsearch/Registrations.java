@@ -52,7 +52,11 @@ public final class Registrations {
         }
         return new Shutdowns.Registered(records.values().stream()
                 .map(r -> new Shutdowns.Entry(
-                        r.nodeId(), r.type(), r.reason(), r.since(), !arePluginsBusy(r.nodeId()) && !hasShardsToMove(r)))
+                        r.nodeId(),
+                        r.type(),
+                        r.reason(),
+                        r.since(),
+                        !arePluginsBusy(r.nodeId()) && !hasShardsToMove(r)))
                 .toList());
     }
 

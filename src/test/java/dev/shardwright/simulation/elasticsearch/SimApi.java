@@ -124,7 +124,8 @@ public final class SimApi implements ElasticsearchApi, SimState {
         if (node.isPresent() && cluster.master().isPresent() && !lags(node.get()) && !isMaster(node.get())) {
             trace.count(Fault.EARLIER_STATE);
             trace.log("elasticsearch", node.get().name(), " applies no cluster state for ", time, " ms");
-            earlier = Optional.of(new EarlierState(node.get(), clock.now() + time, current().copy()));
+            earlier = Optional.of(
+                    new EarlierState(node.get(), clock.now() + time, current().copy()));
         }
     }
 
@@ -158,7 +159,12 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     private <T> Reply<T> read(List<String> nodes, Function<NodeState, T> part) {
-        return ask(nodes, () -> part.apply(lags(reached(nodes).orElseThrow()) ? earlier.orElseThrow().state() : current()));
+        return ask(
+                nodes,
+                () -> part.apply(
+                        lags(reached(nodes).orElseThrow())
+                                ? earlier.orElseThrow().state()
+                                : current()));
     }
 
     private NodeState current() {

@@ -79,7 +79,8 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
 
     void watch(List<String> nodes, PollMode mode) {
         api.ask(nodes);
-        List<Endpoint> endpoints = nodes.stream().map(node -> Endpoint.named(node, 9200)).toList();
+        List<Endpoint> endpoints =
+                nodes.stream().map(node -> Endpoint.named(node, 9200)).toList();
         real.watch(CLUSTER, new Target(endpoints, false, "", "", List.of(), Optional.empty()), mode);
     }
 

@@ -108,7 +108,8 @@ public final class Policies {
                 throw new IllegalArgumentException("invalid policy name [" + name + "]");
             }
             Map<String, Object> policy = withDefaults(object(request.get("policy"), "policy"));
-            String login = Objects.requireNonNullElse(threadPool.getThreadContext().getHeader(LOGIN), "");
+            String login =
+                    Objects.requireNonNullElse(threadPool.getThreadContext().getHeader(LOGIN), "");
             update(
                     current -> {
                         Map<String, Object> all = stored(current);
@@ -240,7 +241,8 @@ public final class Policies {
             String login = (String) object(policy, name).getOrDefault(LOGIN, "");
             RolloverRequest step = new RolloverRequest(request.required("alias"), null);
             ThreadContext context = threadPool.getThreadContext();
-            ActionListener<MapResponse> asCaller = ContextPreservingActionListener.wrapPreservingContext(answer, context);
+            ActionListener<MapResponse> asCaller =
+                    ContextPreservingActionListener.wrapPreservingContext(answer, context);
             ThreadContext.StoredContext caller = context.stashContext();
             try (caller) {
                 if (!login.isEmpty()) {
