@@ -2,10 +2,12 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,9 @@ class RestoreDisturbanceTest {
     void noAnswerIsWaitedFor() {
         for (int i = 0; i < requests(); i++) {
             Disturbed world = new Disturbed(i, RequestOutcome.LostBefore);
+            // A refusal is an answer, and the checks go on without what it hides.
+            world.operator.problems = List.of(FailureKind.UNREACHABLE, FailureKind.TIMED_OUT, FailureKind.NO_MASTER);
+
             assertThat(world.restore()).isTrue();
             assertThat(world.written.stream().anyMatch(status -> "no answer".equals(status.waitingFor())))
                     .as("request %s", i)
