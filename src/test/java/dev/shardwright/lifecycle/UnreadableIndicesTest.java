@@ -2,12 +2,16 @@ package dev.shardwright.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An index that cannot be read is not changed, and does not stop the changes of the others. */
 class UnreadableIndicesTest {
@@ -91,12 +95,14 @@ class UnreadableIndicesTest {
         assertThat(world.cluster.changes).isEmpty();
     }
 
-    @Test
-    void aDeletionIsNotReportedBecauseItsIndexBecameUnreadable() {
+    @ParameterizedTest
+    @EnumSource(FailureKind.class)
+    void aDeletionIsNotReportedBecauseItsIndexBecameUnreadable(FailureKind problem) {
         LifecycleWorld world = new LifecycleWorld(BY_NAME);
+        world.operator.problems = List.of(problem);
         FakeIndex index = old(world, "");
-        world.operator.before("deleteIndex", () -> index.unreadable = Optional.of("index.uuid is missing"));
         world.operator.lose("deleteIndex");
+        world.operator.before("deleteIndex", () -> index.unreadable = Optional.of("index.uuid is missing"));
         world.runFor(HOUR);
         assertThat(world.cluster.indices).containsKey(index.name);
         assertThat(world.events).isEmpty();
