@@ -1,5 +1,6 @@
 package dev.shardwright.simulation;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.guarantee.ForeignStateKept;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
@@ -142,13 +143,23 @@ public final class Simulation {
 
     /** In half of the cases, the operator also crashes. */
     private void orphanPods() {
-        List<StatefulSet> sets = world.store().list(StatefulSet.class);
+        List<StatefulSet> sets = world.store().list(StatefulSet.class).stream()
+                .filter(set -> !losesAPodForGood(set))
+                .toList();
         if (!sets.isEmpty()) {
             if (orphans.percent(50)) {
                 world.operator().crash();
             }
             injector.orphanPods(orphans.pick(sets));
         }
+    }
+
+    /** If the spec no longer has a pool, only a user can bring back a pod that stops without its StatefulSet. */
+    private boolean losesAPodForGood(StatefulSet set) {
+        return world.resource().live().getSpec().pool(Labels.pool(set)).isEmpty()
+                && world.store().list(Pod.class).stream()
+                        .anyMatch(pod -> Labels.pool(pod).equals(Labels.pool(set))
+                                && pod.getMetadata().getDeletionTimestamp() != null);
     }
 
     /** Never deletes an orphaned pod: if the spec no longer has its pool, only a user can bring it back. */

@@ -8,7 +8,10 @@ import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.cache.Children;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -46,6 +49,7 @@ public final class Observer {
                 .toList();
         List<PersistentVolumeClaim> claims = children.list(PersistentVolumeClaim.class, cluster).stream()
                 .filter(c -> c.getMetadata().getName().startsWith(Names.claim("")))
+                .map(this::asExpected)
                 .sorted(Comparator.comparing(c -> c.getMetadata().getName()))
                 .toList();
         return new Observation(
@@ -99,14 +103,26 @@ public final class Observer {
     }
 
     private Pod asExpected(Pod pod) {
-        boolean early = pod.getMetadata().getDeletionTimestamp() == null && expectations.isDeleted(pod);
-        return early
-                ? new PodBuilder(pod)
-                        .editMetadata()
-                        .withDeletionTimestamp(pod.getMetadata().getCreationTimestamp())
-                        .endMetadata()
-                        .build()
+        return isDeletedUnseen(pod)
+                ? new PodBuilder(pod).withMetadata(asDeleted(pod)).build()
                 : pod;
+    }
+
+    /** The cache can show the deletion of a pod before that of its claim, and the next volume would be replaced too. */
+    private PersistentVolumeClaim asExpected(PersistentVolumeClaim claim) {
+        return isDeletedUnseen(claim)
+                ? new PersistentVolumeClaimBuilder(claim).withMetadata(asDeleted(claim)).build()
+                : claim;
+    }
+
+    private boolean isDeletedUnseen(HasMetadata object) {
+        return object.getMetadata().getDeletionTimestamp() == null && expectations.isDeleted(object);
+    }
+
+    private static ObjectMeta asDeleted(HasMetadata object) {
+        return new ObjectMetaBuilder(object.getMetadata())
+                .withDeletionTimestamp(object.getMetadata().getCreationTimestamp())
+                .build();
     }
 
     /** Whether it is deleted, or will be deleted together with its StatefulSet (volumeRetention: Delete). */
