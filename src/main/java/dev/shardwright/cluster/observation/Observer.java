@@ -111,7 +111,9 @@ public final class Observer {
     /** The cache can show the deletion of a pod before that of its claim, and the next volume would be replaced too. */
     private PersistentVolumeClaim asExpected(PersistentVolumeClaim claim) {
         return isDeletedUnseen(claim)
-                ? new PersistentVolumeClaimBuilder(claim).withMetadata(asDeleted(claim)).build()
+                ? new PersistentVolumeClaimBuilder(claim)
+                        .withMetadata(asDeleted(claim))
+                        .build()
                 : claim;
     }
 

@@ -33,7 +33,8 @@ final class Downtime {
         return world.store().get(Pod.class, node).isEmpty()
                 && world.resource().live().getSpec().nodePools().stream()
                         .noneMatch(pool -> IntStream.range(0, pool.replicas())
-                                .anyMatch(i -> Names.node(SimResource.NAME, pool.name(), i).equals(node)))
+                                .anyMatch(i -> Names.node(SimResource.NAME, pool.name(), i)
+                                        .equals(node)))
                 && world.store().list(StatefulSet.class).stream()
                         .noneMatch(set -> IntStream.range(0, set.getSpec().getReplicas())
                                 .anyMatch(i -> node.equals(set.getMetadata().getName() + "-" + i)));
