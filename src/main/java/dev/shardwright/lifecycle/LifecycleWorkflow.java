@@ -69,6 +69,9 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final Set<Reason> OF_ONE_CHANGE =
             Set.of(ConnectionReason.Refused, ConnectionReason.UnexpectedAnswer);
 
+    /** A key among the failures that is not that of a step. */
+    private static final String UNANSWERED_MERGE = "unanswered merge";
+
     private final WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run;
     private final LifecycleReferences references;
     private final TargetCluster cluster;
@@ -220,9 +223,18 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         if (!IndexFacts.isBlocked(index)) {
             cluster.require(api -> api.blockWrites(index.name()));
         }
-        cluster.require(api -> continuing(api.merge(index.name())));
+        cluster.require(api -> continuing(noted(api.merge(index.name()))));
         // An index with one segment in each shard is not planned again, so it never shows this.
         failed(step, LifecycleReason.ChangeFailed, "it was merged, and a shard still has several segments", NEXT_MERGE);
+    }
+
+    /** A request without an answer can still arrive, and its merge would then run beside the next one. */
+    private Reply<Outcome<Done>> noted(Reply<Outcome<Done>> merge) {
+        if (merge instanceof Reply.Failure<Outcome<Done>> failure) {
+            Instant until = run.now().plus(LATE);
+            failures.put(UNANSWERED_MERGE, new Failure(LifecycleReason.ChangeFailed, failure.message(), until));
+        }
+        return merge;
     }
 
     /** A merge can take longer than a request. */
@@ -298,7 +310,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     /** Whether the merge of an index is still in progress. Searches use the merged segments only after a refresh. */
     private boolean isMerging(IndexStep step) {
-        boolean merging = cluster.ask(DataApi::isMerging);
+        boolean merging = failures.containsKey(UNANSWERED_MERGE) || cluster.ask(DataApi::isMerging);
         if (!merging) {
             Outcome<Done> unused = cluster.ask(api -> api.refresh(List.of(step.index())));
         }
