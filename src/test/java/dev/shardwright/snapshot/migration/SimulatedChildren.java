@@ -218,7 +218,8 @@ final class SimulatedChildren {
         if (result != null) {
             return ended(restore, result.equals("NotVerified"), result);
         }
-        if (fails()) {
+        // Few stories get here while children fail, so this is likelier than their other failures.
+        if (failing && random().nextBoolean()) {
             boolean compared = random().nextBoolean();
             return compared ? ended(restore, false, "CountMismatch") : ended(restore, true, "NotVerified");
         }
