@@ -282,6 +282,9 @@ enum ScriptedStory {
     /** Two of three masters lose their volumes at once. The user later restores the volumes. */
     MASTERS_LOST(spec("master: 3, data: 1"), d -> {
         d.settle();
+        // Simulated pods do not show that they have been ready, so the first pod of a late master would count as empty.
+        d.apply(spec("master: 3, data: 1", "update: {restartTrigger: once}"));
+        d.settle();
         List<Volume> lost = Stream.of("es-master-1", "es-master-2")
                 .flatMap(node -> d.loseClaimOf(node).stream())
                 .toList();
