@@ -1,0 +1,32 @@
+package dev.shardwright.preview;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What the files are compared with: a live cluster, or earlier files. */
+public interface Baseline extends AutoCloseable {
+    /** The namespace of a manifest that names none; empty if that is not known. */
+    String defaultNamespace();
+
+    /**
+     * Says what applying the manifests does. It changes nothing.
+     *
+     * <p>The reports have the problems that depend on what exists: rules of the CRDs about a change, and all rules of the
+     * planner for an ElasticCluster. The caller adds the rules of the other kinds, and the production checklist.
+     *
+     * @param manifests those of our resources that fit their CRD, and all objects of other kinds, such as Secrets
+     * @return a report for each of our resources, and one for each other resource whose pods are affected
+     * @throws PreviewFailedException if there is no result at all
+     */
+    List<ResourceReport> compare(List<Manifest> manifests);
+
+    /**
+     * Our resources of one kind that exist in a namespace, for example to find the schedule of a cluster.
+     *
+     * @return empty if they cannot be read, which does not mean that there are none
+     */
+    Optional<List<Manifest>> existing(String kind, String namespace);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,50 @@
+package dev.shardwright.preview;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/**
+ * What applying the files does to one resource. A list that is not given is empty.
+ *
+ * @param nodes how many nodes or pods it has before the change; 0 for the kinds that have none
+ * @param problems why the API server or the operator would refuse it
+ * @param warnings what is allowed, but a risk
+ * @param blocked what would hold the change now, such as {@code search-data-3 has the only copy of logs-7[0]}
+ * @param notes other effects, such as a volume that grows
+ * @param unchecked what the preview could not find out, and why
+ */
+@RecordBuilder
+public record ResourceReport(
+        ResourceId id,
+        Change change,
+        int nodes,
+        List<PoolChange> pools,
+        List<Finding> problems,
+        List<Finding> warnings,
+        List<String> blocked,
+        List<String> notes,
+        List<String> unchecked) {
+
+    public ResourceReport {
+        change = change == null ? Change.UNKNOWN : change;
+        pools = pools == null ? List.of() : List.copyOf(pools);
+        problems = problems == null ? List.of() : List.copyOf(problems);
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        blocked = blocked == null ? List.of() : List.copyOf(blocked);
+        notes = notes == null ? List.of() : List.copyOf(notes);
+        unchecked = unchecked == null ? List.of() : List.copyOf(unchecked);
+    }
+
+    public enum Change {
+        NEW,
+        CHANGED,
+        UNCHANGED,
+        DELETED,
+        /** There is nothing to compare with, or it could not be read. */
+        UNKNOWN
+    }
+
+    public static ResourceReportBuilder of(ResourceId id, Change change) {
+        return ResourceReportBuilder.builder().id(id).change(change);
+    }
+}
