@@ -23,7 +23,7 @@ public record EffectiveSpec(ElasticCluster cluster) {
      *
      * @param repositories those of this cluster
      */
-    static Draft draft(ElasticCluster asked, List<SnapshotRepository> repositories, Observation found) {
+    public static Draft draft(ElasticCluster asked, List<SnapshotRepository> repositories, Observation found) {
         NodeIdentities identities = NodeIdentities.of(repositories, IdentitySupport.of(asked, found));
         return new Draft(AutoscaledSizes.applyTo(identities.addTo(asked), found), identities);
     }
@@ -41,7 +41,7 @@ public record EffectiveSpec(ElasticCluster cluster) {
          *
          * @param seen includes the generation of the secure settings
          */
-        EffectiveSpec complete(Observation seen) {
+        public EffectiveSpec complete(Observation seen) {
             return new EffectiveSpec(identities.withRegion(QuantityNotation.normalize(cluster, seen), seen));
         }
     }
