@@ -158,8 +158,13 @@ public final class TemplateOverlay {
         return StreamSupport.stream(list.spliterator(), false).anyMatch(entry::equals);
     }
 
+    /** The field that identifies an entry of a list; empty if it has none. */
+    public static Optional<String> keyOf(JsonNode entry) {
+        return KEYS.stream().filter(entry::has).findFirst();
+    }
+
     private static int indexOf(ArrayNode list, JsonNode entry) {
-        Optional<String> key = KEYS.stream().filter(entry::has).findFirst();
+        Optional<String> key = keyOf(entry);
         for (int i = 0; key.isPresent() && i < list.size(); i++) {
             if (entry.get(key.get()).equals(list.get(i).get(key.get()))) {
                 return i;
