@@ -66,6 +66,7 @@ elasticsearch_base() {
   # Elasticsearch 9 compares vectors with a library in C++.
   install -D /usr/lib/*/libstdc++.so.6 usr/lib/libstdc++.so.6
   install -D -m 0755 "$HERE/elasticsearch/docker-entrypoint.sh" usr/local/bin/docker-entrypoint.sh
+  install -m 0755 "$HERE/elasticsearch/nc" usr/bin/nc
 }
 
 # elasticsearch_jdk FEATURE: Elasticsearch requires modules as far off as jdk.jdi and jdk.jlink. Without its jmods, a JDK
@@ -142,13 +143,17 @@ elasticsearch_archives() {
 
 # elasticsearch_modules_plugin VERSION SERVER-LAYER: compiled against the server itself.
 elasticsearch_modules_plugin() {
-  local home=usr/share/elasticsearch version=$1 plugin=usr/share/elasticsearch/plugins/shardwright-test-modules compiler release=17
+  local home=usr/share/elasticsearch version=$1 plugin=usr/share/elasticsearch/plugins/shardwright-test-modules compiler service release=17
   compiler=$(jdk 25)/bin
   [ "${version%%.*}" -lt 9 ] || release=21
   mkdir -p $plugin server classes
   tar --extract --file "$2" --directory server ./$home/lib
   rm -rf server/$home/lib/*/
   "$compiler/java" -XX:TieredStopAtLevel=1 "$HERE/elasticsearch/CompilePlugin.java" "$MODULES_PLUGIN" server/$home/lib $release classes
+  # The server finds the handlers of file settings as a service, whose interface depends on the version.
+  service=$("$compiler/javap" -cp classes dev.shardwright.e2e.modules.FileSettings | sed -n 's/.* implements \(.*\) {/\1/p')
+  mkdir -p classes/META-INF/services
+  [ -z "$service" ] || echo dev.shardwright.e2e.modules.FileSettings >"classes/META-INF/services/$service"
   "$compiler/jar" --create --file $plugin/shardwright-test-modules.jar --date 1980-01-01T00:00:02Z -C classes .
   sed "s/@VERSION@/$version/; s/@JAVA@/$release/" "$MODULES_PLUGIN/plugin-descriptor.properties" >$plugin/plugin-descriptor.properties
   rm -rf server classes

@@ -119,7 +119,7 @@ final class KibanaServer implements AutoCloseable {
             return Answer.error(isPage ? 200 : 503, "Service Unavailable", "Kibana server is not ready yet");
         }
         if (!path.get().startsWith(CONNECTORS)) {
-            return path.get().equals("/login")
+            return path.get().equals("/login") || path.get().startsWith("/app/")
                     ? new Answer(200, JsonNodeFactory.instance.textNode("stand-in"))
                     : notFound();
         }

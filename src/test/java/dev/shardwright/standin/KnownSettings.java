@@ -28,7 +28,8 @@ final class KnownSettings {
                 "elasticsearch",
                 "apiVersion compression customHeaders.* healthCheck.delay hosts idleSocketTimeout logQueries<8.0"
                         + " maxIdleSockets maxSockets password pingTimeout requestHeadersWhitelist requestTimeout"
-                        + " serviceAccountToken shardTimeout sniffInterval sniffOnConnectionFault sniffOnStart ssl.* username");
+                        + " serviceAccountToken shardTimeout sniffInterval sniffOnConnectionFault sniffOnStart"
+                        + " ssl.certificateAuthorities ssl.* username");
         plugin("status", "allowAnonymous statusPageBypassMonitorPrivilege>=9.5 v6ApiFormat<8.0");
         plugin("xpack.encryptedSavedObjects", "encryptionKey keyRotation.decryptionOnlyKeys");
         plugin(
