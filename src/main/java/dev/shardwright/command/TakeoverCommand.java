@@ -2,14 +2,16 @@ package dev.shardwright.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.kubeconfig.Kubeconfig;
 import dev.shardwright.takeover.TakeoverRequest;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.UserCluster;
+import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.objects.PemBlocks;
 import dev.shardwright.takeover.preflight.Choices;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -116,9 +118,7 @@ final class TakeoverCommand implements Callable<Integer> {
         if (trust.filter(pem -> PemBlocks.of(pem).isEmpty()).isPresent()) {
             throw new InvalidInputException("--http-ca: " + httpCa + " has no certificate in PEM format");
         }
-        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
-            throw new InvalidInputException("--kubeconfig: " + kubeconfig + " cannot be read");
-        }
+        
         Choices choices = new Choices(
                 fullStop,
                 withoutSnapshot,
@@ -130,17 +130,32 @@ final class TakeoverCommand implements Callable<Integer> {
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
             return new UserCluster(
-                            Optional.ofNullable(kubeconfig),
-                            Optional.ofNullable(context),
+                            new Kubeconfig(Optional.ofNullable(kubeconfig), Optional.ofNullable(context)),
                             Optional.ofNullable(namespace))
                     .run(
                             new TakeoverRequest(
-                                    Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices),
+                                    Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices, commandLines()),
                             terminal.out(),
                             terminal.err())
-                    .exitCode();
-        } catch (UserCluster.InvalidKubeconfigException e) {
+                    .number();
+        } catch (Kubeconfig.InvalidException e) {
             throw new InvalidInputException(e.getMessage());
+        }
+    }
+
+    private CommandLines commandLines() {
+        List<String> connection = new ArrayList<>();
+        addOption(connection, "--context", context);
+        addOption(connection, "--kubeconfig", kubeconfig);
+        List<String> options = new ArrayList<>();
+        addOption(options, "--source", source);
+        addOption(options, "--http-ca", httpCa);
+        return new CommandLines(List.of("java", "-jar", "shardwright.jar"), connection, options);
+    }
+
+    private static void addOption(List<String> words, String name, Object value) {
+        if (value != null) {
+            words.addAll(List.of(name, value.toString()));
         }
     }
 

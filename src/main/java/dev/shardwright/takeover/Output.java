@@ -25,16 +25,16 @@ record Output(PrintStream out, PrintStream err, Time time) {
         out.print(Json.yaml(record.resource()));
     }
 
-    Ending refuse(List<String> obstacles) {
+    ExitCode refuse(List<String> obstacles) {
         list(err, "Obstacles", obstacles);
         err.println("Nothing was changed.");
-        return Ending.REFUSED;
+        return ExitCode.REFUSED;
     }
 
-    Ending stop(String cause) {
+    ExitCode stop(String cause) {
         err.println("Stopped: " + cause);
         err.println("Run takeover again to move the nodes to the operator, or with --rollback to move them back.");
-        return Ending.STOPPED;
+        return ExitCode.STOPPED;
     }
 
     private static void list(PrintStream stream, String title, List<String> items) {

@@ -12,29 +12,30 @@ final class Rights {
 
     static List<String> missingForReading(Kubernetes kubernetes) {
         List<String> missing = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
+        for (Kind<?> kind : Kind.OF_STEPS) {
             if (kind != Kind.ECK) {
-                need(kubernetes, kind, kind.plural(), missing, kind == Kind.VOLUME ? "get" : "list");
+                need(kubernetes, kind, "", missing, kind == Kind.VOLUME ? "get" : "list");
             }
         }
-        need(kubernetes, Kind.POD, "pods/portforward", missing, "get", "create");
+        need(kubernetes, Kind.POD, "portforward", missing, "get", "create");
         return missing;
     }
 
     static List<String> missingForWriting(Kubernetes kubernetes) {
         List<String> missing = new ArrayList<>();
         Stream.of(Kind.CLUSTER, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
-                .forEach(kind -> need(kubernetes, kind, kind.plural(), missing, "get", "create", "update", "delete"));
+                .forEach(kind -> need(kubernetes, kind, "", missing, "get", "create", "update", "delete"));
         Stream.of(Kind.STATEFUL_SET, Kind.POD, Kind.SERVICE, Kind.VOLUME)
-                .forEach(kind -> need(kubernetes, kind, kind.plural(), missing, "update"));
+                .forEach(kind -> need(kubernetes, kind, "", missing, "update"));
         return missing;
     }
 
-    private static void need(Kubernetes kubernetes, Kind kind, String resource, List<String> missing, String... verbs) {
+    private static void need(Kubernetes kubernetes, Kind<?> kind, String subresource, List<String> missing, String... verbs) {
         List<String> refused = Stream.of(verbs)
-                .filter(verb -> !kubernetes.may(verb, kind, resource))
+                .filter(verb -> !kubernetes.may(verb, kind, subresource))
                 .toList();
         if (!refused.isEmpty()) {
+            String resource = kind.plural() + (subresource.isEmpty() ? "" : "/" + subresource);
             missing.add("You may not " + String.join(", ", refused) + " " + resource + ". Ask an administrator for a "
                     + (kind == Kind.VOLUME ? "ClusterRole" : "Role") + " with this right.");
         }

@@ -5,8 +5,9 @@ import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.Outline;
 import dev.shardwright.takeover.plan.Side;
@@ -14,6 +15,7 @@ import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
 import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import dev.shardwright.takeover.source.Source;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,17 +35,17 @@ public final class Takeover {
     private final Time time;
     private final TakeoverRequest request;
     private final Output output;
-    private final Beginning beginning;
+    private final TakeoverStart start;
 
     public Takeover(Observer observer, Time time, TakeoverRequest request, PrintStream out, PrintStream err) {
         this.observer = observer;
         this.time = time;
         this.request = request;
         this.output = new Output(out, err, time);
-        this.beginning = new Beginning(observer, time, request, output);
+        this.start = new TakeoverStart(observer, time, request, output);
     }
 
-    public Ending run() throws InterruptedException {
+    public ExitCode run() throws InterruptedException {
         try {
             List<String> missing = Rights.missingForReading(observer.kubernetes());
             if (!missing.isEmpty()) {
@@ -57,9 +59,9 @@ public final class Takeover {
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                Optional<Ending> ending = decide(observer.read(Takeover::volumesOfSources));
-                if (ending.isPresent()) {
-                    return ending.get();
+                Optional<ExitCode> code = decide(observer.readAll(Takeover::volumesOfSources));
+                if (code.isPresent()) {
+                    return code.get();
                 }
             } catch (KubernetesFailure e) {
                 if (e.isRefusal() || attempt >= ATTEMPTS) {
@@ -78,21 +80,21 @@ public final class Takeover {
                                         .claimTemplate()
                                         .flatMap(template -> namespace.get(Kind.CLAIM, template + "-" + pod))
                                         .stream()))
-                .map(claim -> claim.text("/spec/volumeName"))
+                .map(Volumes::volumeName)
                 .filter(name -> !name.isEmpty())
                 .toList();
     }
 
-    /** Empty if it has written the record, which must be read again. */
-    private Optional<Ending> decide(Namespace namespace) throws InterruptedException {
+    /** The result is empty if the record was written, and must be read again. */
+    private Optional<ExitCode> decide(Namespace namespace) throws InterruptedException {
         List<TakeoverRecord> records = new ArrayList<>();
-        for (KubeObject stored : namespace.all(Kind.CONFIG_MAP).stream()
+        for (ConfigMap stored : namespace.all(Kind.CONFIG_MAP).stream()
                 .filter(TakeoverRecord::isStoredIn)
                 .toList()) {
             Optional<TakeoverRecord> record = TakeoverRecord.read(stored)
-                    .filter(read -> TakeoverRecord.name(read.cluster()).equals(stored.name()));
+                    .filter(read -> TakeoverRecord.name(read.cluster()).equals(Metadata.name(stored)));
             if (record.isEmpty()) {
-                return refuse(stored
+                return refuse(Metadata.title(stored)
                         + " has a takeover that cannot be read. Use the version of the command that has begun it.");
             }
             records.add(record.get());
@@ -126,33 +128,32 @@ public final class Takeover {
                             : "Choose a cluster of namespace " + namespace.name() + " with --source: "
                                     + String.join(", ", names) + ".");
         }
-        return request.rollback() ? Optional.of(removeCopies(namespace)) : beginning.of(fresh.getFirst(), namespace);
+        return request.rollback() ? Optional.of(removeCopies(namespace)) : start.of(fresh.getFirst(), namespace);
     }
 
     private boolean isChosen(String name) {
         return request.source().map(name::equals).orElse(true);
     }
 
-    /** A run that was killed before it wrote its record has left only these. */
-    private Ending removeCopies(Namespace namespace) {
-        Stream.of(Kind.SECRET, Kind.CONFIG_MAP)
-                .flatMap(kind -> namespace.all(kind).stream())
-                .flatMap(object -> Optional.ofNullable(object.labels().get(TakeoverRecord.LABEL)).stream())
+    /** A run that was killed before it wrote its record has left only copies of Secrets and ConfigMaps. */
+    private ExitCode removeCopies(Namespace namespace) {
+        namespace.all(List.of(Kind.SECRET, Kind.CONFIG_MAP)).stream()
+                .flatMap(object -> Optional.ofNullable(Metadata.labels(object).get(TakeoverRecord.LABEL)).stream())
                 .distinct()
                 .filter(cluster -> request.mode() == Mode.RUN && Cleanup.hasNotBegun(namespace, cluster))
                 .flatMap(cluster -> Cleanup.copies(namespace, cluster).stream())
                 .forEach(copy -> {
                     observer.kubernetes().delete(copy);
-                    output.progress("Delete " + copy);
+                    output.progress("Delete " + Metadata.title(copy));
                 });
         output.line("No takeover is in progress: all nodes run with the old owner.");
-        return Ending.DONE;
+        return ExitCode.DONE;
     }
 
-    private Optional<Ending> resume(TakeoverRecord record, Namespace namespace) throws InterruptedException {
+    private Optional<ExitCode> resume(TakeoverRecord record, Namespace namespace) throws InterruptedException {
         if (request.mode() == Mode.PRINT_RESOURCE) {
             output.resource(record);
-            return Optional.of(Ending.DONE);
+            return Optional.of(ExitCode.DONE);
         }
         Side to = request.rollback() ? Side.OLD : Side.NEW;
         if (to != record.to() && record.phase() != Phase.MOVING) {
@@ -172,11 +173,11 @@ public final class Takeover {
                 .to(to)
                 .gitOpsSuspended(record.gitOpsSuspended() || request.choices().gitOpsSuspended())
                 .build();
-        Moving moving = new Moving(observer, time, request, output, wanted);
+        StepLoop loop = new StepLoop(observer, time, request, output, wanted);
         if (request.mode() == Mode.DRY_RUN) {
             output.list("Steps, of which some may be done", Outline.steps(wanted));
-            output.line("Next: " + moving.preview());
-            return Optional.of(Ending.DONE);
+            output.line("Next: " + loop.preview());
+            return Optional.of(ExitCode.DONE);
         }
         if (!wanted.equals(record)) {
             observer.kubernetes()
@@ -186,10 +187,10 @@ public final class Takeover {
             output.progress("Record that the nodes move " + (to == Side.OLD ? "back" : "to the operator"));
             time.sleep(TURN);
         }
-        return Optional.of(moving.run());
+        return Optional.of(loop.run());
     }
 
-    private Optional<Ending> refuse(String obstacle) {
+    private Optional<ExitCode> refuse(String obstacle) {
         return Optional.of(output.refuse(List.of(obstacle)));
     }
 }

@@ -5,13 +5,11 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The controllers of Kubernetes, after their source, and the operator as it behaves under spec.takeover. */
 record Controllers(FakeKubernetes api) {
@@ -25,23 +23,24 @@ record Controllers(FakeKubernetes api) {
                 this::collectGarbage);
     }
 
-    static KubeObject owned(KubeObject object, KubeObject owner) {
+    static StoredObject owned(StoredObject object, StoredObject owner) {
         return object.with(json -> json.withObject("/metadata")
                 .putArray("ownerReferences")
                 .addObject()
+                .put("apiVersion", owner.kind().apiVersion())
                 .put("kind", owner.kind().toString())
                 .put("name", owner.name())
                 .put("uid", owner.uid()));
     }
 
     private void operator() {
-        for (KubeObject cluster : api.operatorRuns ? api.all(Kind.CLUSTER) : List.<KubeObject>of()) {
+        for (StoredObject cluster : api.operatorRuns ? api.all(Kind.CLUSTER) : List.<StoredObject>of()) {
             String name = cluster.name();
             if (!cluster.at("/spec/transport/trustedCAs").isEmpty()) {
-                create(owned(KubeObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster)
+                create(owned(StoredObject.of(Kind.SECRET, Names.transportAuthority(name), Map.of()), cluster)
                         .withData("ca.crt", Fixture.NEW_AUTHORITY.certificatePem()));
             }
-            create(owned(KubeObject.of(Kind.SECRET, Names.elasticUser(name), Map.of()), cluster)
+            create(owned(StoredObject.of(Kind.SECRET, Names.elasticUser(name), Map.of()), cluster)
                     .withData("password", "generated"));
             for (JsonNode pool : cluster.at("/spec/nodePools")) {
                 String set = Names.statefulSet(name, pool.path("name").asText());
@@ -51,9 +50,10 @@ record Controllers(FakeKubernetes api) {
                         .takeWhile(ordinal -> api.find(Kind.CLAIM, Names.claim(set + "-" + ordinal))
                                 .isPresent())
                         .count();
-                create(owned(KubeObject.of(Kind.STATEFUL_SET, set, labels), cluster)
+                create(owned(StoredObject.of(Kind.STATEFUL_SET, set, labels), cluster)
                         .with(json -> {
                             json.withObject("/spec/template/metadata").set("labels", Json.of(labels));
+                            json.withObject("/spec/template/spec");
                             json.withArray("/spec/volumeClaimTemplates")
                                     .addObject()
                                     .putObject("metadata")
@@ -67,15 +67,15 @@ record Controllers(FakeKubernetes api) {
     }
 
     private void statefulSets() {
-        for (KubeObject set : api.all(Kind.STATEFUL_SET)) {
+        for (StoredObject set : api.all(Kind.STATEFUL_SET)) {
             int replicas = set.at("/spec/replicas").asInt();
             for (int ordinal = 0; ordinal < replicas; ordinal++) {
                 String pod = set.name() + "-" + ordinal;
                 String claim = set.text("/spec/volumeClaimTemplates/0/metadata/name") + "-" + pod;
-                create(KubeObject.of(Kind.CLAIM, claim, Map.of())
+                create(StoredObject.of(Kind.CLAIM, claim, Map.of())
                         .with(json ->
                                 json.withObject("/spec/resources/requests").put("storage", "1Gi")));
-                create(owned(KubeObject.of(Kind.POD, pod, Json.texts(set.at("/spec/template/metadata/labels"))), set)
+                create(owned(StoredObject.of(Kind.POD, pod, Json.texts(set.at("/spec/template/metadata/labels"))), set)
                         .with(json -> {
                             json.withArray("/spec/volumes")
                                     .addObject()
@@ -93,16 +93,16 @@ record Controllers(FakeKubernetes api) {
         }
     }
 
-    void terminate(KubeObject pod) {
+    void terminate(StoredObject pod) {
         api.put(pod.with(json -> json.withObject("/metadata").put("deletionTimestamp", "now")));
     }
 
     /** syncUnboundClaim and syncBoundClaim of the volume controller, with a provisioner. */
     private void bindClaims() {
-        for (KubeObject claim : api.all(Kind.CLAIM)) {
+        for (StoredObject claim : api.all(Kind.CLAIM)) {
             String name = claim.at("/spec/volumeName").asText("pv-" + claim.uid());
             if (!claim.at("/spec").has("volumeName")) {
-                create(KubeObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec")
+                create(StoredObject.of(Kind.VOLUME, name, Map.of()).with(json -> json.withObject("/spec")
                         .put("persistentVolumeReclaimPolicy", "Delete")
                         .putArray("accessModes")
                         .add("ReadWriteOnce")));
@@ -129,7 +129,7 @@ record Controllers(FakeKubernetes api) {
     }
 
     private void reclaimVolumes() {
-        for (KubeObject volume : api.all(Kind.VOLUME)) {
+        for (StoredObject volume : api.all(Kind.VOLUME)) {
             String uid = volume.text("/spec/claimRef/uid");
             boolean bound =
                     api.all(Kind.CLAIM).stream().anyMatch(claim -> claim.uid().equals(uid));
@@ -145,7 +145,7 @@ record Controllers(FakeKubernetes api) {
 
     /** It mounts a volume only if the claim and the volume name each other. */
     private void kubelet() {
-        for (KubeObject pod : api.all(Kind.POD)) {
+        for (StoredObject pod : api.all(Kind.POD)) {
             if (pod.isDeleting()) {
                 api.remove(pod);
             } else if (pod.text("/status/phase").equals("Pending")) {
@@ -162,21 +162,21 @@ record Controllers(FakeKubernetes api) {
     }
 
     private void collectGarbage() {
-        List<KubeObject> all =
-                Stream.of(Kind.values()).flatMap(kind -> api.all(kind).stream()).toList();
-        Set<String> uids = all.stream().map(KubeObject::uid).collect(Collectors.toSet());
+        List<StoredObject> all =
+                Kind.ALL.stream().flatMap(kind -> api.all(kind).stream()).toList();
+        Set<String> uids = all.stream().map(StoredObject::uid).collect(Collectors.toSet());
         all.stream()
                 .filter(object -> !object.at("/metadata/ownerReferences").isEmpty()
                         && !uids.contains(object.text("/metadata/ownerReferences/0/uid")))
                 .forEach(api::remove);
     }
 
-    private void observe(KubeObject object) {
+    private void observe(StoredObject object) {
         api.put(object.with(
                 json -> json.withObject("/status").set("observedGeneration", object.at("/metadata/generation"))));
     }
 
-    private void create(KubeObject object) {
+    private void create(StoredObject object) {
         if (api.find(object.kind(), object.name()).isEmpty()) {
             api.put(object);
         }

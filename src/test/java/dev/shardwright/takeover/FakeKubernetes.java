@@ -3,10 +3,12 @@ package dev.shardwright.takeover;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.access.Kubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,34 +18,35 @@ import java.util.function.Consumer;
 
 /** An API server that stores objects, with versions, generations and preconditions. */
 final class FakeKubernetes implements Kubernetes {
-    private final Map<Kind, Map<String, KubeObject>> objects = new HashMap<>();
+    private final Map<Kind<?>, Map<String, StoredObject>> objects = new HashMap<>();
+    private final Map<StoredObject, HasMetadata> typed = new IdentityHashMap<>();
     private int version;
 
     final Set<String> forbidden = new HashSet<>();
     boolean operatorRuns = true;
     Runnable beforeRead = () -> {};
-    Consumer<KubeObject> beforeDelete = object -> {};
+    Consumer<StoredObject> beforeDelete = object -> {};
     Runnable afterWrite = () -> {};
 
-    private Map<String, KubeObject> of(Kind kind) {
+    private Map<String, StoredObject> of(Kind<?> kind) {
         return objects.computeIfAbsent(kind, any -> new TreeMap<>());
     }
 
-    List<KubeObject> all(Kind kind) {
+    List<StoredObject> all(Kind<?> kind) {
         return List.copyOf(of(kind).values());
     }
 
-    Optional<KubeObject> find(Kind kind, String name) {
+    Optional<StoredObject> find(Kind<?> kind, String name) {
         return Optional.ofNullable(of(kind).get(name));
     }
 
-    KubeObject require(Kind kind, String name) {
+    StoredObject require(Kind<?> kind, String name) {
         return find(kind, name).orElseThrow(() -> new AssertionError("there is no " + kind + " " + name));
     }
 
     /** A write of a controller or of the test. */
-    KubeObject put(KubeObject object) {
-        Optional<KubeObject> old = find(object.kind(), object.name());
+    StoredObject put(StoredObject object) {
+        Optional<StoredObject> old = find(object.kind(), object.name());
         if (old.equals(Optional.of(object))) {
             return object;
         }
@@ -51,19 +54,19 @@ final class FakeKubernetes implements Kubernetes {
                         + (known.at("/spec").equals(object.at("/spec")) ? 0 : 1))
                 .orElse(1L);
         version++;
-        KubeObject stored = object.with(json -> json.withObject("/metadata")
+        StoredObject stored = object.with(json -> json.withObject("/metadata")
                 .put("resourceVersion", String.valueOf(version))
-                .put("uid", old.map(KubeObject::uid).orElse("uid-" + version))
+                .put("uid", old.map(StoredObject::uid).orElse("uid-" + version))
                 .put("generation", generation));
         of(object.kind()).put(object.name(), stored);
         return stored;
     }
 
-    void edit(Kind kind, String name, Consumer<ObjectNode> change) {
+    void edit(Kind<?> kind, String name, Consumer<ObjectNode> change) {
         put(require(kind, name).with(change));
     }
 
-    void remove(KubeObject object) {
+    void remove(StoredObject object) {
         of(object.kind()).remove(object.name());
     }
 
@@ -73,38 +76,49 @@ final class FakeKubernetes implements Kubernetes {
     }
 
     @Override
-    public List<KubeObject> list(Kind kind) {
+    public <T extends HasMetadata> List<T> list(Kind<T> kind) {
         beforeRead.run();
-        return all(kind);
+        if (!may("list", kind, "")) {
+            throw new KubernetesFailure(403, kind.plural() + " is forbidden");
+        }
+        return all(kind).stream().map(object -> typed(kind, object)).toList();
     }
 
     @Override
-    public Optional<KubeObject> get(Kind kind, String name) {
+    public <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name) {
         beforeRead.run();
-        return find(kind, name);
+        return find(kind, name).map(object -> typed(kind, object));
+    }
+
+    private <T extends HasMetadata> T typed(Kind<T> kind, StoredObject object) {
+        return kind.type().cast(typed.computeIfAbsent(object, StoredObject::typed));
     }
 
     @Override
-    public void write(KubeObject object) {
-        requireVersion(object);
-        put(object);
+    public void write(HasMetadata object) {
+        StoredObject sent = StoredObject.of(object);
+        requireVersion(sent);
+        put(find(sent.kind(), sent.name())
+                .map(stored -> new StoredObject(stored.kind(), (ObjectNode) Edits.applied(stored.json(), object)))
+                .orElse(sent));
         afterWrite.run();
     }
 
     @Override
-    public void tryCreate(KubeObject object) {
-        requireVersion(object);
+    public void tryCreate(HasMetadata object) {
+        requireVersion(StoredObject.of(object));
     }
 
     @Override
-    public void delete(KubeObject object) {
-        requireVersion(object);
-        beforeDelete.accept(object);
-        remove(object);
+    public void delete(HasMetadata object) {
+        StoredObject sent = StoredObject.of(object);
+        requireVersion(sent);
+        beforeDelete.accept(sent);
+        remove(sent);
         afterWrite.run();
     }
 
-    private void requireVersion(KubeObject object) {
+    private void requireVersion(StoredObject object) {
         String stored = find(object.kind(), object.name())
                 .map(known -> known.text("/metadata/resourceVersion"))
                 .orElse("");
@@ -114,8 +128,8 @@ final class FakeKubernetes implements Kubernetes {
     }
 
     @Override
-    public boolean may(String verb, Kind kind, String resource) {
-        return !forbidden.contains(verb + " " + resource);
+    public boolean may(String verb, Kind<?> kind, String subresource) {
+        return !forbidden.contains(verb + " " + kind.plural() + (subresource.isEmpty() ? "" : "/" + subresource));
     }
 
     @Override

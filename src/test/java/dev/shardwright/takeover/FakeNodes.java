@@ -16,7 +16,6 @@ import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,11 +60,11 @@ final class FakeNodes implements TakeoverApi {
         this.fixture = fixture;
     }
 
-    static boolean isNew(KubeObject pod) {
+    static boolean isNew(StoredObject pod) {
         return pod.labels().containsKey(Labels.CLUSTER);
     }
 
-    List<KubeObject> running() {
+    List<StoredObject> running() {
         return api.all(Kind.POD).stream()
                 .filter(pod -> pod.text("/status/phase").equals("Running"))
                 .toList();
@@ -91,7 +90,7 @@ final class FakeNodes implements TakeoverApi {
             recovered.addAll(members.keySet());
         }
         boolean mixed = running().stream().anyMatch(pod -> !isNew(pod));
-        for (KubeObject pod : running()) {
+        for (StoredObject pod : running()) {
             String id = pod.text("/status/mounted");
             if (!isNew(pod) || (newNodesJoin && (!mixed || (oldNodesTrustNew && newNodesTrustOld())))) {
                 members.put(id, pod.name());

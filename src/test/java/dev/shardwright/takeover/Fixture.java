@@ -5,7 +5,6 @@ import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.security.PasswordHash;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ enum Fixture {
 
     private static final CertificateAuthority.IssuedCertificate SERVER =
             OLD_AUTHORITY.issue(LeafRequest.of("old", List.of("old")), START, Duration.ofDays(300));
-    private static final Map<Fixture, List<KubeObject>> READ = new ConcurrentHashMap<>();
+    private static final Map<Fixture, List<StoredObject>> READ = new ConcurrentHashMap<>();
 
     private final String file;
     final String clusterName;
@@ -49,11 +48,11 @@ enum Fixture {
         this.service = service;
     }
 
-    List<KubeObject> objects() {
+    List<StoredObject> objects() {
         return READ.computeIfAbsent(this, Fixture::read);
     }
 
-    private List<KubeObject> read() {
+    private List<StoredObject> read() {
         String text;
         try {
             text = Files.readString(Path.of("src/e2e/resources/sources", file + ".yaml"));
@@ -70,9 +69,8 @@ enum Fixture {
                 .replace("$${", "${");
         return Stream.of(filled.split("(?m)^---$"))
                 .map(document -> Json.readYaml(document).orElseThrow())
-                .flatMap(json -> Stream.of(Kind.values())
-                        .filter(kind -> kind.toString().equals(json.path("kind").asText()))
-                        .map(kind -> stored(new KubeObject(kind, json))))
+                .flatMap(json -> Kind.find(json.path("apiVersion").asText(), json.path("kind").asText()).stream()
+                        .map(kind -> stored(new StoredObject(kind, json))))
                 .toList();
     }
 
@@ -86,8 +84,8 @@ enum Fixture {
                 .replace("${REPLICAS}", "2");
     }
 
-    private static KubeObject stored(KubeObject object) {
-        KubeObject result = object.with(json -> json.remove("stringData"));
+    private static StoredObject stored(StoredObject object) {
+        StoredObject result = object.with(json -> json.remove("stringData"));
         for (var entry : Json.texts(object.at("/stringData")).entrySet()) {
             result = result.withData(entry.getKey(), entry.getValue());
         }

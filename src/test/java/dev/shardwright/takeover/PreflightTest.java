@@ -9,7 +9,6 @@ import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.preflight.ChoicesBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -41,8 +40,8 @@ class PreflightTest {
         world.choices = change.apply(ChoicesBuilder.builder(world.choices)).build();
     }
 
-    private static void add(World world, Kind kind, String name, String yaml) {
-        world.api.put(KubeObject.of(kind, name, Map.of())
+    private static void add(World world, Kind<?> kind, String name, String yaml) {
+        world.api.put(StoredObject.of(kind, name, Map.of())
                 .with(json -> json.setAll(Json.readYaml(yaml).orElseThrow())));
     }
 
@@ -172,7 +171,7 @@ class PreflightTest {
     void refuses(Case obstacle) {
         World world = quiet(Fixture.ELASTIC_CHART, false);
         obstacle.cause().accept(world);
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.REFUSED);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output()).contains(obstacle.text());
         assertThat(world.writes).isZero();
     }
@@ -182,7 +181,7 @@ class PreflightTest {
     void listsAll() {
         World world = quiet(Fixture.ELASTIC_CHART, false);
         obstacles().forEach(obstacle -> obstacle.cause().accept(world));
-        assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output()).contains(obstacles().map(Case::text).toList());
     }
 
@@ -194,14 +193,14 @@ class PreflightTest {
         world.api.edit(Kind.STATEFUL_SET, "wiki-elasticsearch-data", json -> json.withObject("/metadata/labels")
                 .put("argocd.argoproj.io/instance", "wiki"));
         choose(world, choices -> choices.acceptChanges(false));
-        assertThat(world.run(Mode.DRY_RUN, false)).isEqualTo(Ending.REFUSED);
+        assertThat(world.run(Mode.DRY_RUN, false)).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output())
                 .contains("Security is off now", "--accept-changes", "--without-snapshot", "--gitops-suspended");
 
         choose(
                 world,
                 choices -> choices.acceptChanges(true).withoutSnapshot(true).gitOpsSuspended(true));
-        assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(ExitCode.DONE);
     }
 
     @ParameterizedTest
@@ -209,18 +208,18 @@ class PreflightTest {
     @DisplayName("a dry run names each pod, volume and Service, shows no secret, and writes nothing")
     void dryRun(Fixture fixture) {
         World world = quiet(fixture, fixture == Fixture.BITNAMI);
-        assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.run(Mode.DRY_RUN, false)).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.output())
                 .contains(Stream.of(Kind.POD, Kind.VOLUME, Kind.SERVICE)
                         .flatMap(kind -> world.api.all(kind).stream())
-                        .map(KubeObject::name)
+                        .map(StoredObject::name)
                         .toList())
                 .doesNotContain(Fixture.PASSWORD, "PRIVATE KEY");
         assertThat(world.writes).isZero();
     }
 
     private static ObjectNode printedResource(World world) {
-        assertThat(world.run(Mode.PRINT_RESOURCE, false)).isEqualTo(Ending.DONE);
+        assertThat(world.run(Mode.PRINT_RESOURCE, false)).isEqualTo(ExitCode.DONE);
         return Json.readYaml(world.output()).orElseThrow();
     }
 
@@ -232,7 +231,7 @@ class PreflightTest {
         ObjectNode resource = printedResource(world);
         resource.withObject("/metadata").put("name", "renamed");
         choose(world, choices -> choices.resource(Optional.of(resource)));
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.api.require(Kind.CLUSTER, "renamed").text("/spec/clusterName"))
                 .isEqualTo(fixture.clusterName);
     }
@@ -267,7 +266,7 @@ class PreflightTest {
         World world = quiet(Fixture.ECK, true);
         world.api.edit(Kind.ECK, "shop", json -> json.withObject(object).put(field, value));
         choose(world, choices -> choices.acceptChanges(false));
-        assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output()).contains("kubectl -n search annotate pod POD " + annotation + "=VALUE");
     }
 
@@ -276,7 +275,7 @@ class PreflightTest {
     @DisplayName("what must be done before the old objects are removed is printed before the commands")
     void warnsBeforeRemoval(Fixture fixture) {
         World world = new World(fixture, true, 1);
-        assertThat(world.forwards()).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
         assertThat(world.output()).containsSubsequence("an empty cluster", "kubectl -n search delete");
         assertThat(world.output().contains("elasticsearchRef")).isEqualTo(fixture == Fixture.ECK);
     }
@@ -292,7 +291,7 @@ class PreflightTest {
         pool.withObject("/storage").put("storageClassName", "fast").put("size", "512Mi");
         resource.withObject("/spec/placement").put("zoneKey", "topology.kubernetes.io/zone");
         choose(world, choices -> choices.resource(Optional.of(resource)));
-        assertThat(world.forwards()).isEqualTo(Ending.REFUSED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output())
                 .contains(
                         "spec.version is 9.1.0",
@@ -309,9 +308,9 @@ class PreflightTest {
     void keepsCredentials() {
         World world = new World(Fixture.ELASTIC_CHART, false, 1);
         world.nodes.reserved.put("kibana_system", Fixture.HASH);
-        assertThat(world.forwards()).isEqualTo(Ending.DONE);
-        KubeObject cluster = world.api.all(Kind.CLUSTER).getFirst();
-        Function<String, KubeObject> secret =
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
+        StoredObject cluster = world.api.all(Kind.CLUSTER).getFirst();
+        Function<String, StoredObject> secret =
                 field -> world.api.require(Kind.SECRET, cluster.text("/spec/" + field + "/secretName"));
         assertThat(secret.apply("auth/elasticUser").data("password")).contains(Fixture.PASSWORD);
         assertThat(secret.apply("http/tls").at("/data"))
@@ -329,14 +328,14 @@ class PreflightTest {
     @DisplayName("the users of ECK's associations stay, and its own ones go")
     void keepsUsersOfEck() {
         World world = new World(Fixture.ECK, false, 1);
-        KubeObject realm = world.api.require(Kind.SECRET, "shop-es-xpack-file-realm");
+        StoredObject realm = world.api.require(Kind.SECRET, "shop-es-xpack-file-realm");
         world.api.put(realm.withData(
                         "users", realm.data("users").orElseThrow() + "beat:hash\nelastic-internal-pre-stop:hash\n")
                 .withData(
                         "users_roles",
                         realm.data("users_roles").orElseThrow() + "superuser:beat,elastic-internal-pre-stop\n"));
-        assertThat(world.forwards()).isEqualTo(Ending.DONE);
-        KubeObject kept = world.api.require(Kind.SECRET, "shop-kept-users");
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
+        StoredObject kept = world.api.require(Kind.SECRET, "shop-kept-users");
         assertThat(kept.data("users")).contains("beat:hash\n");
         assertThat(kept.data("users_roles")).contains("superuser:beat\n");
         assertThat(world.api

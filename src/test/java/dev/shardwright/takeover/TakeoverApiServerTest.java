@@ -9,9 +9,11 @@ import dev.shardwright.command.CommandRun;
 import dev.shardwright.operator.Main;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
+import dev.shardwright.takeover.objects.Data;
+import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,12 +37,12 @@ class TakeoverApiServerTest {
     @Test
     @DisplayName("an outdated object is neither replaced nor deleted, and a trial stores nothing")
     void preconditions() {
-        KubeObject wanted = KubeObject.of(Kind.SECRET, "copy", Map.of()).withData("key", "one");
+        Secret wanted = Data.with(Data.newSecret("copy", Map.of()), "key", "one");
         kubernetes.tryCreate(wanted);
         assertThat(kubernetes.get(Kind.SECRET, "copy")).isEmpty();
         kubernetes.write(wanted);
-        KubeObject first = kubernetes.list(Kind.SECRET).getFirst();
-        kubernetes.write(first.withData("key", "two"));
+        Secret first = kubernetes.list(Kind.SECRET).getFirst();
+        kubernetes.write(Data.with(first, "key", "two"));
 
         for (Runnable outdated : List.<Runnable>of(
                 () -> kubernetes.write(wanted), () -> kubernetes.write(first), () -> kubernetes.delete(first))) {
@@ -48,8 +50,8 @@ class TakeoverApiServerTest {
                     .isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isOutdated())
                             .isTrue());
         }
-        KubeObject second = kubernetes.get(Kind.SECRET, "copy").orElseThrow();
-        assertThat(second.data("key")).contains("two");
+        Secret second = kubernetes.get(Kind.SECRET, "copy").orElseThrow();
+        assertThat(Data.text(second, "key")).contains("two");
         kubernetes.delete(second);
         assertThat(kubernetes.list(Kind.SECRET)).isEmpty();
         assertThat(kubernetes.list(Kind.ECK)).isEmpty();
@@ -71,31 +73,32 @@ class TakeoverApiServerTest {
     @DisplayName("the API server accepts the ElasticCluster and the claims of a simulated takeover")
     void acceptsObjects(Fixture fixture) {
         World world = new World(fixture, fixture == Fixture.BITNAMI, 1);
-        Map<String, KubeObject> created = new LinkedHashMap<>();
+        Map<String, StoredObject> created = new LinkedHashMap<>();
         world.afterWrite = () -> Stream.of(Kind.CLUSTER, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
                 .flatMap(kind -> world.api.all(kind).stream())
                 .filter(object ->
                         object.kind() == Kind.CLUSTER || object.labels().containsKey(TakeoverRecord.LABEL))
                 .forEach(object -> created.put(object + " " + object.at("/spec"), object));
-        assertThat(world.forwards()).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
 
         assertThat(created).hasSizeGreaterThan(6);
         created.values()
-                .forEach(object -> kubernetes.tryCreate(object.with(json -> {
+                .forEach(object -> kubernetes.tryCreate(Json.asWritten(object.with(json -> {
                     json.remove("status");
                     json.withObject("/metadata").retain("name", "labels");
-                })));
+                }).json())));
     }
 
     @Test
     @DisplayName("the main class reports a node that it cannot reach, and prints no log of a library")
     void unreachableNode() throws IOException, InterruptedException {
-        Fixture.ELASTIC_CHART.objects().forEach(kubernetes::write);
-        kubernetes.write(KubeObject.of(Kind.POD, "elasticsearch-master-0", Map.of("app", "elasticsearch-master"))
+        Fixture.ELASTIC_CHART.objects().forEach(object -> kubernetes.write(object.typed()));
+        kubernetes.write(StoredObject.of(Kind.POD, "elasticsearch-master-0", Map.of("app", "elasticsearch-master"))
                 .with(json -> json.withArray("/spec/containers")
                         .addObject()
                         .put("name", "elasticsearch")
-                        .put("image", "any")));
+                        .put("image", "any"))
+                .typed());
         server.kubectl(
                 "patch",
                 "pod",

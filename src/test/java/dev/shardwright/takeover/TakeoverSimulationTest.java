@@ -40,7 +40,7 @@ class TakeoverSimulationTest {
     @DisplayName("it is killed after each write, and still ends; one more run writes nothing")
     void killedAfterEachWrite(Fixture fixture, boolean fullStop) {
         World world = new World(fixture, fullStop, 1);
-        assertThat(world.runInSingleWrites(false)).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.runInSingleWrites(false)).as(world::output).isEqualTo(ExitCode.DONE);
         assertMoved(world);
         assertThat(world.nodes.copiedInFull).isEmpty();
 
@@ -48,8 +48,8 @@ class TakeoverSimulationTest {
                 .isNotEmpty()
                 .allMatch(line -> line.contains("kubectl -n " + Fixture.NAMESPACE + " "));
         int writes = world.writes;
-        assertThat(world.forwards()).isEqualTo(Ending.DONE);
-        assertThat(world.backwards()).isEqualTo(Ending.REFUSED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
+        assertThat(world.backwards()).isEqualTo(ExitCode.REFUSED);
         assertThat(world.writes).isEqualTo(writes);
     }
 
@@ -62,11 +62,11 @@ class TakeoverSimulationTest {
             Map<String, JsonNode> before = oldObjects(world);
             assertThat(world.runKilledAfter(count, false)).as(world::output).isEmpty();
             if (world.output().contains("All nodes have moved") || isCleaningUp(world)) {
-                assertThat(world.backwards()).isEqualTo(Ending.REFUSED);
+                assertThat(world.backwards()).isEqualTo(ExitCode.REFUSED);
                 assertThat(count).isGreaterThan(15);
                 return;
             }
-            assertThat(world.runInSingleWrites(true)).as(world::output).isEqualTo(Ending.DONE);
+            assertThat(world.runInSingleWrites(true)).as(world::output).isEqualTo(ExitCode.DONE);
             assertBack(world, before);
         }
     }
@@ -82,11 +82,11 @@ class TakeoverSimulationTest {
             for (int turn = 0; turn < 8; turn++) {
                 assertThat(world.runKilledAfter(1 + random.nextInt(9), turn % 2 == 0))
                         .as(world::output)
-                        .isNotEqualTo(Optional.of(Ending.STOPPED));
+                        .isNotEqualTo(Optional.of(ExitCode.STOPPED));
             }
-            if (world.forwards() == Ending.REFUSED) {
-                assertThat(world.backwards()).as(world::output).isEqualTo(Ending.DONE);
-                assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+            if (world.forwards() == ExitCode.REFUSED) {
+                assertThat(world.backwards()).as(world::output).isEqualTo(ExitCode.DONE);
+                assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
             }
             assertMoved(world);
         }
@@ -110,7 +110,7 @@ class TakeoverSimulationTest {
                 world.api.beforeRead = this;
             }
         };
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
         assertMoved(world);
     }
 
@@ -124,9 +124,9 @@ class TakeoverSimulationTest {
                 world.runKilledAfter(2, true);
             }
         };
-        assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.STOPPED);
         assertThat(world.output()).contains("Another run has changed the direction");
-        assertThat(world.backwards()).isEqualTo(Ending.DONE);
+        assertThat(world.backwards()).isEqualTo(ExitCode.DONE);
     }
 
     @ParameterizedTest(name = "full stop: {0}")
@@ -136,9 +136,9 @@ class TakeoverSimulationTest {
         World world = new World(Fixture.ECK, fullStop, 1);
         Map<String, JsonNode> before = oldObjects(world);
         world.nodes.newNodesJoin = false;
-        assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.STOPPED);
         assertThat(world.output()).contains(fullStop ? "No master is elected" : "shop-default-0 to join the cluster");
-        assertThat(world.backwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.backwards()).as(world::output).isEqualTo(ExitCode.DONE);
         assertBack(world, before);
     }
 
@@ -179,7 +179,7 @@ class TakeoverSimulationTest {
         World world = new World(Fixture.ECK, false, 1);
         moveFirstNode(world);
         danger.accept(world);
-        assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.STOPPED);
         assertThat(world.output()).contains(cause);
         assertThat(world.api
                         .require(Kind.STATEFUL_SET, "shop-es-default")
@@ -195,7 +195,7 @@ class TakeoverSimulationTest {
         World world = new World(Fixture.ELASTIC_CHART, false, 1);
         world.nodes.reloads = false;
         world.afterWrite = () -> world.api.operatorRuns = !withoutOperator;
-        assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.STOPPED);
         assertThat(world.output())
                 .contains(withoutOperator ? "the operator to prepare" : "to have the operator's authority");
         assertThat(world.endpoints()).hasSize(3);
@@ -211,7 +211,7 @@ class TakeoverSimulationTest {
         world.settle();
         assertThat(world.api.require(Kind.POD, "elasticsearch-master-2").text("/status/phase"))
                 .isEqualTo("Pending");
-        assertThat(world.forwards()).isEqualTo(Ending.STOPPED);
+        assertThat(world.forwards()).isEqualTo(ExitCode.STOPPED);
         assertThat(world.output()).contains("Another client has raised the first number");
     }
 
@@ -228,7 +228,7 @@ class TakeoverSimulationTest {
         }
         world.api.remove(world.api.require(Kind.ECK, "shop"));
         world.settle();
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.nodes.members.values())
                 .containsExactlyInAnyOrder("shop-default-0", "shop-default-1", "shop-default-2");
         assertThat(world.api.require(Kind.CLUSTER, "shop").at("/spec").findValuesAsText("secretName"))
@@ -253,7 +253,7 @@ class TakeoverSimulationTest {
         world.nodes.exclusions.add(new ClusterView.VotingExclusion("gone", "shop-es-default-3"));
         world.nodes.shutdowns.put("gone", new Shutdowns.Entry("gone", "REMOVE", "4711"));
         world.nodes.hasDesiredNodes = true;
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.nodes.settings).containsOnlyKeys("search.max_buckets");
         assertThat(world.nodes.exclusions).isEmpty();
         assertThat(world.nodes.shutdowns).isEmpty();
@@ -265,12 +265,12 @@ class TakeoverSimulationTest {
     void waitsForPlugins() {
         World world = new World(Fixture.ECK, false, 1);
         world.nodes.pluginsBusy = true;
-        assertThat(world.forwards()).as(world::output).isNotEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isNotEqualTo(ExitCode.DONE);
         assertThat(world.output()).contains("Elasticsearch to report the shutdown of");
 
         world.nodes.pluginsBusy = false;
         world.nodes.shutdowns.replaceAll((id, entry) -> new Shutdowns.Entry(id, entry.type(), entry.reason()));
-        assertThat(world.forwards()).as(world::output).isEqualTo(Ending.DONE);
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
     }
 
     private static void moveFirstNode(World world) {
@@ -283,14 +283,14 @@ class TakeoverSimulationTest {
 
     private static boolean isCleaningUp(World world) {
         return world.api.all(Kind.CONFIG_MAP).stream()
-                .flatMap(stored -> TakeoverRecord.read(stored).stream())
+                .flatMap(stored -> TakeoverRecord.read(Kind.CONFIG_MAP.read(stored.json())).stream())
                 .anyMatch(record -> record.phase() != TakeoverRecord.Phase.MOVING);
     }
 
     /** Without ECK's seed hosts, which keep the name of the old Service. */
     private static Map<String, JsonNode> oldObjects(World world) {
         Map<String, JsonNode> objects = new TreeMap<>();
-        for (Kind kind : List.of(Kind.STATEFUL_SET, Kind.SECRET, Kind.CLAIM, Kind.CLUSTER, Kind.POD)) {
+        for (Kind<?> kind : List.of(Kind.STATEFUL_SET, Kind.SECRET, Kind.CLAIM, Kind.CLUSTER, Kind.POD)) {
             world.api
                     .all(kind)
                     .forEach(object -> objects.put(

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
+import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.preflight.Choices;
 import dev.shardwright.takeover.source.NodeSet;
@@ -35,6 +35,7 @@ final class World implements Time {
 
     Choices choices;
     Optional<String> source = Optional.empty();
+    CommandLines commands = new CommandLines(List.of("java", "-jar", "shardwright.jar"), List.of(), List.of());
     boolean staysAvailable;
     int writes;
     Runnable afterWrite = () -> {};
@@ -74,7 +75,7 @@ final class World implements Time {
     private void install() {
         fixture.objects().forEach(api::put);
         controllers.all().forEach(Runnable::run);
-        for (KubeObject pod : api.all(Kind.POD)) {
+        for (StoredObject pod : api.all(Kind.POD)) {
             List<String> roles =
                     switch (fixture) {
                         case ECK, ELASTIC_CHART -> List.of("master", "data");
@@ -89,7 +90,7 @@ final class World implements Time {
             Stream.of(Kind.STATEFUL_SET, Kind.SERVICE, Kind.CLAIM, Kind.SECRET, Kind.CONFIG_MAP)
                     .flatMap(kind -> api.all(kind).stream())
                     .filter(object -> object.kind() == Kind.CLAIM
-                            || (NodeSet.isOfEck(object)
+                            || (NodeSet.isOfEck(object.typed())
                                     && !object.labels().containsKey("eck.k8s.elastic.co/owner-name")))
                     .forEach(object -> api.put(Controllers.owned(object, resource)));
         });
@@ -136,7 +137,7 @@ final class World implements Time {
         }
     }
 
-    private void checkDeletion(KubeObject object) {
+    private void checkDeletion(StoredObject object) {
         require(object.kind() != Kind.VOLUME, "a volume is deleted");
         if (object.kind() == Kind.CLAIM) {
             require(
@@ -158,7 +159,7 @@ final class World implements Time {
         }
     }
 
-    List<KubeObject> endpoints() {
+    List<StoredObject> endpoints() {
         Map<String, String> selector =
                 Json.texts(api.require(Kind.SERVICE, fixture.service).at("/spec/selector"));
         return nodes.running().stream()
@@ -172,26 +173,29 @@ final class World implements Time {
         return printed.toString(UTF_8);
     }
 
-    Ending run(Mode mode, boolean rollback) {
+    ExitCode run(Mode mode, boolean rollback) {
         PrintStream out = new PrintStream(printed, true, UTF_8);
-        TakeoverRequest request = new TakeoverRequest(source, mode, rollback, Duration.ofMinutes(1), choices);
+        TakeoverRequest request = new TakeoverRequest(source, mode, rollback, Duration.ofMinutes(1), choices, commands)
+                .inNamespace(Fixture.NAMESPACE);
         try {
             return new Takeover(new Observer(api, (pod, login) -> nodes), this, request, out, out).run();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
+        } finally {
+            require(!output().contains("ObjectMeta("), "a message shows a whole object instead of its title");
         }
     }
 
-    Ending forwards() {
+    ExitCode forwards() {
         return run(Mode.RUN, false);
     }
 
-    Ending backwards() {
+    ExitCode backwards() {
         return run(Mode.RUN, true);
     }
 
     /** Empty if the command was killed directly after this number of writes. */
-    Optional<Ending> runKilledAfter(int count, boolean rollback) {
+    Optional<ExitCode> runKilledAfter(int count, boolean rollback) {
         killAt = writes + count;
         try {
             return Optional.of(run(Mode.RUN, rollback));
@@ -203,7 +207,7 @@ final class World implements Time {
     }
 
     /** Kills the command after each write, and runs it again. */
-    Ending runInSingleWrites(boolean rollback) {
+    ExitCode runInSingleWrites(boolean rollback) {
         return Stream.generate(() -> runKilledAfter(1, rollback))
                 .limit(200)
                 .flatMap(Optional::stream)

@@ -20,6 +20,7 @@ import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
+import java.io.Serial;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,15 +53,18 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
 
     @Override
     public Reply<ClusterFacts> facts() {
-        return cluster.state().then(state -> cluster.health()
-                .then(health -> shutdowns().then(shutdowns -> settings().then(settings -> hasDesiredNodes()
-                        .then(desired -> Reply.answer(new ClusterFacts(
-                                state.view(),
-                                state.shards(),
-                                health.status(),
-                                shutdowns,
-                                effective(settings),
-                                desired)))))));
+        try {
+            var state = answer(cluster.state());
+            return Reply.answer(new ClusterFacts(
+                    state.view(),
+                    state.shards(),
+                    answer(cluster.health()).status(),
+                    answer(shutdowns()),
+                    effective(answer(settings())),
+                    answer(hasDesiredNodes())));
+        } catch (NoAnswer e) {
+            return e.failure();
+        }
     }
 
     /** A takeover must see the registrations of the old owner. */
@@ -110,24 +114,48 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                 "/_nodes/plugins?filter_path=nodes.*.name,nodes.*.version,nodes.*.plugins.name",
                 Nodes.class,
                 all -> all);
-        return client.ask(request)
-                .then(nodes -> indices().then(indices -> settings().then(settings -> {
-                    Map<String, String> versions = new TreeMap<>();
-                    Set<String> plugins = new TreeSet<>();
-                    for (Node one : nodes.nodes().values()) {
-                        versions.put(one.name(), one.version());
-                        one.plugins().orElse(List.of()).forEach(plugin -> plugins.add(plugin.name()));
-                    }
-                    Set<String> temporary = new TreeSet<>();
-                    settings.path("transient").fieldNames().forEachRemaining(temporary::add);
-                    return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
-                })));
+        try {
+            Map<String, String> versions = new TreeMap<>();
+            Set<String> plugins = new TreeSet<>();
+            for (Node one : answer(client.ask(request)).nodes().values()) {
+                versions.put(one.name(), one.version());
+                one.plugins().orElse(List.of()).forEach(plugin -> plugins.add(plugin.name()));
+            }
+            List<String> names = answer(cluster.state()).shards().stream()
+                    .map(ShardCopy::index)
+                    .distinct()
+                    .toList();
+            List<IndexInfo> indices = answer(cluster.indicesWithMappings(names));
+            Set<String> temporary = new TreeSet<>();
+            answer(settings()).path("transient").fieldNames().forEachRemaining(temporary::add);
+            return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
+        } catch (NoAnswer e) {
+            return e.failure();
+        }
     }
 
-    private Reply<List<IndexInfo>> indices() {
-        return cluster.state()
-                .then(state -> cluster.indicesWithMappings(
-                        state.shards().stream().map(ShardCopy::index).distinct().toList()));
+    /** Lets a method with several requests end at the first one that fails. */
+    private static <T> T answer(Reply<T> reply) throws NoAnswer {
+        return switch (reply) {
+            case Reply.Answer<T>(T value) -> value;
+            case Reply.Failure<T> failure -> throw new NoAnswer(failure);
+        };
+    }
+
+    private static final class NoAnswer extends Exception {
+        @Serial
+        private static final long serialVersionUID = 1;
+
+        private final FailureKind problem;
+
+        NoAnswer(Reply.Failure<?> failure) {
+            super(failure.message());
+            this.problem = failure.problem();
+        }
+
+        <T> Reply<T> failure() {
+            return Reply.failure(problem, getMessage());
+        }
     }
 
     private record Nodes(Map<String, Node> nodes) {}

@@ -1,17 +1,24 @@
 package dev.shardwright.takeover.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.URLEncoder;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,106 +38,115 @@ public final class ClientKubernetes implements Kubernetes {
         return namespace;
     }
 
-    /** Helm stores each release in a large Secret. */
     @Override
-    public List<KubeObject> list(Kind kind) {
-        String query = kind == Kind.SECRET ? "?fieldSelector=" + encoded("type!=helm.sh/release.v1") : "";
-        return read(path(kind) + query).stream()
-                .flatMap(list -> list.path("items").valueStream())
-                .map(item -> new KubeObject(
-                        kind,
-                        ((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.toString())))
-                .toList();
-    }
-
-    @Override
-    public Optional<KubeObject> get(Kind kind, String name) {
-        return read(path(kind) + "/" + encoded(name)).map(json -> new KubeObject(kind, json));
-    }
-
-    @Override
-    public void write(KubeObject object) {
-        String manager = "?fieldManager=shardwright-takeover";
-        if (object.text("/metadata/resourceVersion").isEmpty()) {
-            send("POST", path(object.kind()) + manager, object.json());
-        } else {
-            send("PUT", path(object.kind()) + "/" + encoded(object.name()) + manager, object.json());
+    public <T extends HasMetadata> List<T> list(Kind<T> kind) {
+        ListOptions options = new ListOptionsBuilder()
+                .withFieldSelector(kind == Kind.SECRET ? "type!=helm.sh/release.v1" : null)
+                .build();
+        try {
+            return call(() -> documents(kind).list(options)).getItems().stream()
+                    .map(document -> kind.read(Json.of(document)))
+                    .toList();
+        } catch (KubernetesFailure e) {
+            if (e.isNotFound()) {
+                return List.of();
+            }
+            throw e;
         }
     }
 
     @Override
-    public void tryCreate(KubeObject object) {
-        send("POST", path(object.kind()) + "?dryRun=All&fieldValidation=Strict", object.json());
+    public <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name) {
+        return Optional.ofNullable(call(() -> documents(kind).withName(name).get()))
+                .map(document -> kind.read(Json.of(document)));
     }
 
     @Override
-    public void delete(KubeObject object) {
-        Map<String, String> preconditions =
-                Map.of("uid", object.uid(), "resourceVersion", object.text("/metadata/resourceVersion"));
-        send(
-                "DELETE",
-                path(object.kind()) + "/" + encoded(object.name()),
-                Json.of(Map.of("apiVersion", "v1", "kind", "DeleteOptions", "preconditions", preconditions)));
+    public void write(HasMetadata object) {
+        Kind<?> kind = Kind.of(object);
+        if (Metadata.version(object).isEmpty()) {
+            call(() -> document(kind, Json.of(object)).create());
+            return;
+        }
+        GenericKubernetesResource stored =
+                call(() -> documents(kind).withName(Metadata.name(object)).get());
+        if (stored == null || !Metadata.version(stored).equals(Metadata.version(object))) {
+            throw KubernetesFailure.outdated(object);
+        }
+        call(() -> document(kind, Edits.applied(Json.of(stored), object))
+                .update());
     }
 
     @Override
-    public boolean may(String verb, Kind kind, String resource) {
-        String[] parts = resource.split("/", 2);
-        Map<String, String> attributes = Map.of(
-                "verb",
-                verb,
-                "group",
-                kind.group(),
-                "resource",
-                parts[0],
-                "subresource",
-                parts.length > 1 ? parts[1] : "",
-                "namespace",
-                kind == Kind.VOLUME ? "" : namespace);
-        JsonNode review = Json.of(Map.of(
-                "apiVersion",
-                "authorization.k8s.io/v1",
-                "kind",
-                "SelfSubjectAccessReview",
-                "spec",
-                Map.of("resourceAttributes", attributes)));
-        return send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)
-                .at("/status/allowed")
-                .asBoolean();
+    public void tryCreate(HasMetadata object) {
+        call(() -> document(Kind.of(object), Json.of(object))
+                .dryRun()
+                .fieldValidation(Validation.STRICT)
+                .create());
+    }
+
+    @Override
+    public void delete(HasMetadata object) {
+        call(() -> documents(Kind.of(object))
+                .withName(Metadata.name(object))
+                .lockResourceVersion(Metadata.version(object))
+                .delete());
+    }
+
+    @Override
+    public boolean may(String verb, Kind<?> kind, String subresource) {
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
+                .withNewSpec()
+                .withNewResourceAttributes()
+                .withVerb(verb)
+                .withGroup(kind.group())
+                .withResource(kind.plural())
+                .withSubresource(subresource)
+                .withNamespace(kind.isNamespaced() ? namespace : "")
+                .endResourceAttributes()
+                .endSpec()
+                .build();
+        return call(() -> client.authorization().v1().selfSubjectAccessReview().create(review))
+                .getStatus()
+                .getAllowed();
     }
 
     @Override
     public Optional<Boolean> hasOperator() {
         try {
-            return read("/apis/coordination.k8s.io/v1/leases?fieldSelector="
-                            + encoded("metadata.name=shardwright-operator"))
-                    .map(list -> list.path("items").valueStream().anyMatch(lease -> !lease.at("/spec/holderIdentity")
-                            .asText("")
-                            .isEmpty()));
-        } catch (KubernetesFailure e) {
+            return Optional.of(client
+                    .leases()
+                    .inAnyNamespace()
+                    .withField("metadata.name", "shardwright-operator")
+                    .list()
+                    .getItems()
+                    .stream()
+                    .map(lease -> lease.getSpec().getHolderIdentity())
+                    .anyMatch(holder -> holder != null && !holder.isEmpty()));
+        } catch (KubernetesClientException e) {
             return Optional.empty();
         }
     }
 
-    private String path(Kind kind) {
-        return (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion()
-                + (kind == Kind.VOLUME ? "" : "/namespaces/" + encoded(namespace)) + "/" + kind.plural();
+    private Resource<GenericKubernetesResource> document(Kind<?> kind, JsonNode json) {
+        return documents(kind).resource(Json.asWritten(json));
     }
 
-    private Optional<ObjectNode> read(String path) {
-        return Optional.ofNullable(call(() -> client.raw(path))).map(ClientKubernetes::parse);
+    /** The client transfers whole documents, because {@link Edits} needs what a typed object leaves out. */
+    private NonNamespaceOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            documents(Kind<?> kind) {
+        var all = client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
+                .withGroup(kind.group())
+                .withVersion(kind.version())
+                .withKind(kind.toString())
+                .withPlural(kind.plural())
+                .withNamespaced(kind.isNamespaced())
+                .build());
+        return kind.isNamespaced() ? all.inNamespace(namespace) : all;
     }
 
-    private ObjectNode send(String method, String path, JsonNode body) {
-        return parse(call(() -> client.raw(path, method, body.toString())));
-    }
-
-    private static ObjectNode parse(String answer) {
-        return Json.read(answer, ObjectNode.class)
-                .orElseThrow(() -> new KubernetesFailure(0, "the answer of the API server is not JSON"));
-    }
-
-    private String call(Supplier<String> request) {
+    private <T> T call(Supplier<T> request) {
         try {
             return request.get();
         } catch (KubernetesClientException e) {
@@ -142,9 +158,5 @@ public final class ClientKubernetes implements Kubernetes {
                                     + Objects.requireNonNullElse(e.getCause(), e)
                                             .getMessage());
         }
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, UTF_8);
     }
 }

@@ -1,7 +1,7 @@
 package dev.shardwright.takeover.access;
 
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,23 +9,26 @@ import java.util.Optional;
 public interface Kubernetes {
     String namespace();
 
-    /** Empty if the kind is not installed. */
-    List<KubeObject> list(Kind kind);
+    /** The list is empty if the kind is not installed. It leaves out the large Secrets in which Helm stores releases. */
+    <T extends HasMetadata> List<T> list(Kind<T> kind);
 
-    Optional<KubeObject> get(Kind kind, String name);
+    <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name);
 
-    /** Creates an object that has no resourceVersion. Replaces another one only if it still has that version. */
-    void write(KubeObject object);
+    /**
+     * Creates an object that has no resourceVersion. It changes another one only if it still has that version, and only
+     * in the fields that the caller has changed.
+     */
+    void write(HasMetadata object);
 
     /** Checks the creation of an object, and stores nothing. */
-    void tryCreate(KubeObject object);
+    void tryCreate(HasMetadata object);
 
-    /** Deletes an object only if it still has this UID and version. */
-    void delete(KubeObject object);
+    /** Deletes an object only if it still has this version. */
+    void delete(HasMetadata object);
 
-    /** @param resource for example pods or pods/portforward */
-    boolean may(String verb, Kind kind, String resource);
+    /** @param subresource for example portforward; empty for the object itself */
+    boolean may(String verb, Kind<?> kind, String subresource);
 
-    /** Whether a replica of the operator holds its lease; empty if the user may not see that. */
+    /** Whether a replica of the operator holds its lease. The result is empty if the user may not see that. */
     Optional<Boolean> hasOperator();
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.takeover.access;
 
+import dev.shardwright.takeover.objects.Metadata;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.Serial;
 
 /** A request to the API server has failed. */
@@ -13,6 +15,14 @@ public final class KubernetesFailure extends RuntimeException {
     public KubernetesFailure(int code, String message) {
         super(message);
         this.code = code;
+    }
+
+    public static KubernetesFailure outdated(HasMetadata object) {
+        return new KubernetesFailure(409, Metadata.title(object) + " has changed since it was read");
+    }
+
+    public boolean isForbidden() {
+        return code == 403;
     }
 
     public boolean isNotFound() {

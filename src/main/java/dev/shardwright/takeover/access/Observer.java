@@ -4,10 +4,15 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
+import dev.shardwright.kubeconfig.PodLogin;
+import dev.shardwright.kubeconfig.PortForwards;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,49 +28,73 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
     /** The answer of a cluster, and the node that gave it. */
     public record Contact(Reply<ClusterFacts> reply, Optional<TakeoverApi> api) {}
 
-    /** @param volumes names the volumes to read */
+    /**
+     * Reads what a step depends on.
+     *
+     * @param volumes names the volumes to read
+     */
     public Namespace read(Function<Namespace, Collection<String>> volumes) {
-        List<KubeObject> all = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
+        return read(Kind.OF_STEPS, volumes);
+    }
+
+    /** Reads also the kinds of {@link Kind#SURROUNDINGS}. */
+    public Namespace readAll(Function<Namespace, Collection<String>> volumes) {
+        return read(Kind.ALL, volumes);
+    }
+
+    private Namespace read(List<Kind<?>> kinds, Function<Namespace, Collection<String>> volumes) {
+        List<HasMetadata> all = new ArrayList<>();
+        List<Kind<?>> forbidden = new ArrayList<>();
+        for (Kind<?> kind : kinds) {
             // Users of the charts have no right to read ECK's kind.
-            if (kind != Kind.VOLUME && (kind != Kind.ECK || all.stream().anyMatch(NodeSet::isOfEck))) {
+            if (kind == Kind.VOLUME || (kind == Kind.ECK && all.stream().noneMatch(NodeSet::isOfEck))) {
+                continue;
+            }
+            try {
                 all.addAll(kubernetes.list(kind));
+            } catch (KubernetesFailure e) {
+                if (!e.isForbidden() || Kind.OF_STEPS.contains(kind)) {
+                    throw e;
+                }
+                forbidden.add(kind);
             }
         }
-        volumes.apply(new Namespace(kubernetes.namespace(), all))
-                .forEach(name -> kubernetes.get(Kind.VOLUME, name).ifPresent(all::add));
-        return new Namespace(kubernetes.namespace(), all);
+        for (String name : volumes.apply(new Namespace(kubernetes.namespace(), all, forbidden))) {
+            kubernetes.get(Kind.VOLUME, name).ifPresent(all::add);
+        }
+        return new Namespace(kubernetes.namespace(), all, forbidden);
     }
 
     /** Asks ready pods first. */
-    public Contact contact(Namespace namespace, Map<String, Login> pods) {
+    public Contact contact(Namespace namespace, Map<String, PodLogin> pods) {
         Contact last = new Contact(Reply.failure(FailureKind.NO_ENDPOINT, "No pod runs."), Optional.empty());
-        List<KubeObject> running = pods.keySet().stream()
+        List<Pod> running = pods.keySet().stream()
                 .flatMap(name -> namespace.get(Kind.POD, name).stream())
-                .filter(pod -> pod.text("/status/phase").equals("Running") && !pod.isDeleting())
-                .sorted(Comparator.comparing(pod -> pod.condition("Ready").isEmpty()))
+                .filter(Pods::isRunning)
+                .sorted(Comparator.comparing(pod -> !Pods.isReady(pod)))
                 .limit(MOST_PODS)
                 .toList();
-        for (KubeObject pod : running) {
-            TakeoverApi api = connections.to(pod, pods.get(pod.name()));
+        for (Pod pod : running) {
+            TakeoverApi api = connections.to(pod, pods.get(Metadata.name(pod)));
             Reply<ClusterFacts> reply = api.facts();
-            if (reply instanceof Reply.Failure<ClusterFacts>(var problem, var message)) {
-                // The local port changes, and means nothing to the user.
-                String text = pod.name() + ": " + message.replaceAll("https?://\\S+ [(][^)]*[)]", "the node");
-                last = new Contact(Reply.failure(problem, text), Optional.empty());
-            } else {
+            if (!(reply instanceof Reply.Failure<ClusterFacts>(var problem, var message))) {
                 return new Contact(reply, Optional.of(api));
             }
+            String text = Metadata.name(pod) + ": " + PortForwards.withoutAddress(message);
+            last = new Contact(Reply.failure(problem, text), Optional.empty());
         }
         return last;
     }
 
-    /** Empty if the pod does not answer. */
-    public List<String> serials(Namespace namespace, String pod, Login login) {
-        return namespace
-                .get(Kind.POD, pod)
-                .flatMap(found ->
-                        connections.to(found, login).certificateSerials().asOptional())
-                .orElse(List.of());
+    /** Sends a request to one pod. */
+    public <T> Reply<T> ask(Namespace namespace, String pod, PodLogin login, Function<TakeoverApi, Reply<T>> question) {
+        Optional<Pod> running = namespace.get(Kind.POD, pod).filter(Pods::isRunning);
+        if (running.isEmpty()) {
+            return Reply.failure(FailureKind.NO_ENDPOINT, "The pod does not run.");
+        }
+        Reply<T> reply = question.apply(connections.to(running.get(), login));
+        return reply instanceof Reply.Failure<T>(var problem, var message)
+                ? Reply.failure(problem, PortForwards.withoutAddress(message))
+                : reply;
     }
 }

@@ -1,10 +1,11 @@
 package dev.shardwright.takeover.access;
 
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.kubeconfig.PodLogin;
+import io.fabric8.kubernetes.api.model.Pod;
 
 /** Reaches Elasticsearch in a pod. */
 public interface PodConnections {
-    /** Sends nothing yet. Can throw a {@link KubernetesFailure}. */
-    TakeoverApi to(KubeObject pod, Login login);
+    /** It sends nothing yet, and can throw a {@link KubernetesFailure}. */
+    TakeoverApi to(Pod pod, PodLogin login);
 }

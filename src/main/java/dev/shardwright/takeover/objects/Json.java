@@ -7,6 +7,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.json.ClientJson;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +23,30 @@ public final class Json {
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .build();
 
+    /** It reads the operator's resources as the operator does: fields of a newer version do no harm. */
+    private static final ObjectMapper RESOURCES = new ObjectMapper();
+
+    static {
+        ClientJson.configure(RESOURCES);
+    }
+
     private Json() {}
+
+    /** Returns the Kubernetes object for a document. */
+    public static <T extends HasMetadata> T toObject(JsonNode document, Class<T> type) {
+        return (Names.GROUP.equals(HasMetadata.getGroup(type)) ? RESOURCES : JSON).convertValue(document, type);
+    }
+
+    /** Returns an object that is written exactly as this manifest, without the defaults of a typed resource. */
+    public static GenericKubernetesResource asWritten(JsonNode manifest) {
+        return toObject(manifest, GenericKubernetesResource.class);
+    }
 
     public static JsonNode of(Object value) {
         return JSON.valueToTree(value);
     }
 
-    /** Empty if the text is not valid for this type. */
+    /** The result is empty if the text is not valid for this type. */
     public static <T> Optional<T> read(String json, Class<T> type) {
         try {
             return Optional.ofNullable(JSON.readValue(json, type));
@@ -34,7 +55,7 @@ public final class Json {
         }
     }
 
-    /** Empty unless the text is a YAML map. */
+    /** The result is empty unless the text is a YAML map. */
     public static Optional<ObjectNode> readYaml(String yaml) {
         try {
             return YAML.readTree(yaml) instanceof ObjectNode map ? Optional.of(map) : Optional.empty();
@@ -57,7 +78,7 @@ public final class Json {
         return texts;
     }
 
-    /** The entry of a list in which a field has this value; a missing node if there is none. */
+    /** Returns the entry of a list in which a field has this value, or a missing node. */
     public static JsonNode entry(JsonNode list, String field, String value) {
         return list.valueStream()
                 .filter(entry -> entry.path(field).asText().equals(value))

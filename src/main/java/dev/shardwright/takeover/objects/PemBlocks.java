@@ -16,7 +16,7 @@ public final class PemBlocks {
         return BLOCK.matcher(pem).results().map(MatchResult::group).toList();
     }
 
-    /** Those that the other text does not have. Line breaks do not matter. */
+    /** Returns the blocks that the other text does not have. Line breaks do not matter. */
     public static List<String> without(List<String> blocks, String other) {
         Set<String> known = of(other).stream().map(PemBlocks::compact).collect(Collectors.toSet());
         return blocks.stream().filter(block -> !known.contains(compact(block))).toList();

@@ -1,6 +1,9 @@
 package dev.shardwright.takeover.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,17 +16,17 @@ public final class Selectors {
         return labels.entrySet().containsAll(selector.entrySet());
     }
 
-    /** For a selector with matchLabels and matchExpressions. */
-    public static boolean matches(JsonNode selector, Map<String, String> labels) {
-        return matches(Json.texts(selector.path("matchLabels")), labels)
-                && selector.path("matchExpressions").valueStream().allMatch(expression -> holds(expression, labels));
+    /** A selector that is missing matches all labels. */
+    public static boolean matches(LabelSelector selector, Map<String, String> labels) {
+        return selector == null
+                || (matches(selector.getMatchLabels(), labels)
+                        && selector.getMatchExpressions().stream().allMatch(expression -> holds(expression, labels)));
     }
 
-    private static boolean holds(JsonNode expression, Map<String, String> labels) {
-        String value = labels.get(expression.path("key").asText());
-        boolean listed = expression.path("values").valueStream().anyMatch(one -> one.asText()
-                .equals(value));
-        return switch (expression.path("operator").asText()) {
+    private static boolean holds(LabelSelectorRequirement expression, Map<String, String> labels) {
+        String value = labels.get(expression.getKey());
+        boolean listed = value != null && expression.getValues().contains(value);
+        return switch (expression.getOperator()) {
             case "In" -> listed;
             case "NotIn" -> !listed;
             case "Exists" -> value != null;
@@ -31,7 +34,15 @@ public final class Selectors {
         };
     }
 
-    /** The labels that all of these have. */
+    public static Map<String, String> of(Service service) {
+        return new TreeMap<>(service.getSpec().getSelector());
+    }
+
+    public static Map<String, String> of(StatefulSet set) {
+        return new TreeMap<>(set.getSpec().getSelector().getMatchLabels());
+    }
+
+    /** Returns the labels that all of these have. */
     public static Map<String, String> common(List<Map<String, String>> all) {
         Map<String, String> common = new TreeMap<>(all.isEmpty() ? Map.of() : all.getFirst());
         all.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));

@@ -1,14 +1,16 @@
 package dev.shardwright.takeover.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Policies;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.plan.TakeoverRecord.Address;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.plan.TakeoverRecord.Route;
+import dev.shardwright.takeover.source.Source;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,108 +24,103 @@ final class AddressSteps {
     private AddressSteps() {}
 
     /** Makes sure that no Service depends on a node that is about to stop. */
-    static Optional<Step> avoid(Situation s, Node leaving) {
-        return s.record().addresses().stream()
-                .flatMap(address -> route(s, address, sideWithout(s, address, leaving)).stream())
+    static Optional<Step> avoid(TakeoverState state, Node leaving) {
+        return state.record().addresses().stream()
+                .flatMap(address -> route(state, address, sideWithout(state, address, leaving)).stream())
                 .findFirst()
-                .or(() -> s.from() == Side.OLD ? withdrawPod(s, leaving) : Optional.empty());
+                .or(() -> state.from() == Side.OLD ? withdrawPod(state, leaving) : Optional.empty());
     }
 
-    private static Side sideWithout(Situation s, Address address, Node leaving) {
-        List<Node> nodes = s.record().nodes().stream()
+    private static Side sideWithout(TakeoverState state, Address address, Node leaving) {
+        List<Node> nodes = state.record().nodes().stream()
                 .filter(node -> address.pools().contains(node.pool()))
                 .toList();
         if (address.namesPods()) {
-            return nodes.stream().anyMatch(node -> s.isWanted(Side.OLD, node)) ? Side.OLD : Side.NEW;
+            return nodes.stream().anyMatch(node -> state.isWanted(Side.OLD, node)) ? Side.OLD : Side.NEW;
         }
         long staying = nodes.stream()
-                .filter(node -> !node.equals(leaving) && s.isWanted(s.from(), node))
+                .filter(node -> !node.equals(leaving) && state.isWanted(state.from(), node))
                 .count();
-        long arrived = nodes.stream().filter(node -> s.isWanted(s.to(), node)).count();
-        return staying > arrived ? s.from() : s.to();
+        long arrived = nodes.stream().filter(node -> state.isWanted(state.to(), node)).count();
+        return staying > arrived ? state.from() : state.to();
     }
 
-    /** Before an old pod starts again. */
-    static Optional<Step> namePod(Situation s, Node node) {
-        return s.record().addresses().stream()
-                .filter(address -> s.to() == Side.OLD
+    /** Gives an old pod its name in DNS back, which it needs before it starts again. */
+    static Optional<Step> namePod(TakeoverState state, Node node) {
+        return state.record().addresses().stream()
+                .filter(address -> state.to() == Side.OLD
                         && address.namesPods()
                         && address.pools().contains(node.pool()))
-                .flatMap(address -> route(s, address, Side.OLD).stream())
+                .flatMap(address -> route(state, address, Side.OLD).stream())
                 .findFirst();
     }
 
-    static Optional<Step> allTo(Situation s, Side side) {
-        return s.record().addresses().stream()
-                .flatMap(address -> route(s, address, side).stream())
+    static Optional<Step> allTo(TakeoverState state, Side side) {
+        return state.record().addresses().stream()
+                .flatMap(address -> route(state, address, side).stream())
                 .findFirst();
     }
 
-    private static Optional<Step> route(Situation s, Address address, Side side) {
+    private static Optional<Step> route(TakeoverState state, Address address, Side side) {
         Route route = side == Side.OLD ? address.before() : address.after();
-        return s.namespace()
-                .get(Kind.SERVICE, address.service())
-                .filter(service -> !Json.texts(service.at("/spec/selector")).equals(route.selector()))
-                .map(service -> {
-                    String text = "Let " + service + " select the " + (side == Side.OLD ? "old" : "new") + " pods";
-                    KubeObject changed = service.with(json -> {
-                        json.withObject("/spec").set("selector", Json.of(route.selector()));
-                        for (JsonNode port : json.at("/spec/ports")) {
-                            Optional.ofNullable(route.targetPorts()
-                                            .get(port.path("port").asText()))
-                                    .ifPresent(target -> ((ObjectNode) port).set("targetPort", target));
-                        }
-                    });
-                    boolean servesClients = !s.record().fullStop()
-                            && !service.text("/spec/clusterIP").equals("None");
-                    return servesClients ? new Step.Reroute(text, changed) : new Step.Write(text, changed);
-                });
+        Optional<Service> service = state.namespace().get(Kind.SERVICE, address.service());
+        if (service.isEmpty() || Selectors.of(service.get()).equals(route.selector())) {
+            return Optional.empty();
+        }
+        Service changed = Edits.copy(service.get(), copy -> {
+            copy.getSpec().setSelector(route.selector());
+            for (ServicePort port : copy.getSpec().getPorts()) {
+                port.setTargetPort(route.targetPorts().getOrDefault(port.getPort().toString(), port.getTargetPort()));
+            }
+        });
+        String text = "Let " + Metadata.title(changed) + " select the " + (side == Side.OLD ? "old" : "new") + " pods";
+        boolean servesClients = !state.record().fullStop() && !Source.isHeadless(changed);
+        return Optional.of(servesClients ? new Step.Reroute(text, changed) : new Step.Write(text, changed));
     }
 
     /** The pods of Elastic's chart close their port as soon as they are deleted, while proxies still send requests. */
-    private static Optional<Step> withdrawPod(Situation s, Node node) {
-        return s.pod(Side.OLD, node).flatMap(pod -> s.record().addresses().stream()
+    private static Optional<Step> withdrawPod(TakeoverState state, Node node) {
+        return state.pod(Side.OLD, node).flatMap(pod -> state.record().addresses().stream()
                 .filter(address -> address.pools().contains(node.pool()))
-                .flatMap(address -> s.namespace().get(Kind.SERVICE, address.service()).stream())
-                .map(service -> Json.texts(service.at("/spec/selector")))
-                .filter(selector -> Selectors.matches(selector, pod.labels()))
-                .flatMap(selector -> spareLabels(s, node).keySet().stream().filter(selector::containsKey))
+                .flatMap(address -> state.namespace().get(Kind.SERVICE, address.service()).stream())
+                .map(Selectors::of)
+                .filter(selector -> Selectors.matches(selector, Metadata.labels(pod)))
+                .flatMap(selector -> spareLabels(state, node).keySet().stream().filter(selector::containsKey))
                 .findFirst()
                 .map(label -> new Step.Reroute(
-                        "Take " + pod + " out of its Service: remove the label " + label,
-                        pod.with(json -> json.withObject("/metadata/labels").remove(label)))));
+                        "Take " + Metadata.title(pod) + " out of its Service: remove the label " + label,
+                        Edits.copy(pod, copy -> Metadata.labels(copy).remove(label)))));
     }
 
-    /** Undoes that for the pods that do not stop after all. */
-    static Optional<Step> returnPods(Situation s, Optional<Node> stopping) {
-        return s.record().nodes().stream()
-                .filter(node -> s.isWanted(Side.OLD, node) && !stopping.equals(Optional.of(node)))
-                .flatMap(node -> s
+    /** Returns the labels of their Service to the pods that were taken out of it, and do not stop after all. */
+    static Optional<Step> returnPods(TakeoverState state, Optional<Node> stopping) {
+        return state.record().nodes().stream()
+                .filter(node -> state.isWanted(Side.OLD, node) && !stopping.equals(Optional.of(node)))
+                .flatMap(node -> state
                         .pod(Side.OLD, node)
-                        .filter(pod -> !pod.labels()
+                        .filter(pod -> !Metadata.labels(pod)
                                 .keySet()
-                                .containsAll(spareLabels(s, node).keySet()))
+                                .containsAll(spareLabels(state, node).keySet()))
                         .<Step>map(pod -> new Step.Write(
-                                "Return " + pod + " to its Service", pod.with(json -> spareLabels(s, node)
-                                        .forEach(json.withObject("/metadata/labels")::put))))
+                                "Return " + Metadata.title(pod) + " to its Service",
+                                Edits.copy(pod, copy -> Metadata.labels(copy).putAll(spareLabels(state, node)))))
                         .stream())
                 .findFirst();
     }
 
-    /** Labels that a Service selects, and that neither the StatefulSet nor a NetworkPolicy needs. */
-    private static Map<String, String> spareLabels(Situation s, Node node) {
+    /** Returns the labels that a Service selects, and that neither the StatefulSet nor a NetworkPolicy needs. */
+    private static Map<String, String> spareLabels(TakeoverState state, Node node) {
         Map<String, String> spare = new TreeMap<>();
-        s.statefulSet(Side.OLD, node).ifPresent(set -> {
-            s.record().addresses().stream()
+        state.statefulSet(Side.OLD, node).ifPresent(set -> {
+            state.record().addresses().stream()
                     .filter(address -> address.pools().contains(node.pool()))
                     .forEach(address -> spare.putAll(address.before().selector()));
             spare.keySet()
-                    .removeAll(Json.texts(set.at("/spec/selector/matchLabels")).keySet());
-            spare.keySet().removeAll(s.record().podLabels().keySet());
-            s.namespace().all(Kind.NETWORK_POLICY).forEach(policy -> policy.at("/spec")
-                    .findValues("matchLabels")
-                    .forEach(labels ->
-                            spare.keySet().removeAll(Json.texts(labels).keySet())));
+                    .removeAll(Selectors.of(set).keySet());
+            spare.keySet().removeAll(state.record().podLabels().keySet());
+            state.namespace().all(Kind.NETWORK_POLICY).stream()
+                    .flatMap(policy -> Policies.podSelectors(policy).stream())
+                    .forEach(selector -> spare.keySet().removeAll(selector.getMatchLabels().keySet()));
         });
         return spare;
     }

@@ -1,11 +1,15 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,104 +22,97 @@ public final class Cleanup {
 
     private Cleanup() {}
 
-    static Step next(Situation s) {
-        return OldNodes.distrust(s).orElseGet(() -> s.to() == Side.NEW ? complete(s) : undo(s));
+    static Step next(TakeoverState state) {
+        return OldNodes.distrust(state).orElseGet(() -> state.to() == Side.NEW ? complete(state) : undo(state));
     }
 
-    private static Step complete(Situation s) {
-        TakeoverRecord record = s.record();
-        if (s.cluster().isEmpty()) {
+    private static Step complete(TakeoverState state) {
+        TakeoverRecord record = state.record();
+        if (state.cluster().isEmpty()) {
             return new Step.Blocked("ElasticCluster " + record.cluster()
                     + " was deleted. Create it again: it adopts its claims." + " takeover --print-resource shows it.");
         }
-        KubeObject cluster = s.cluster().get();
+        ElasticCluster cluster = state.cluster().get();
         if (Preparation.isOurs(cluster, record)) {
-            if (s.facts().isEmpty()) {
-                return s.waitForAnswer();
+            if (state.facts().isEmpty()) {
+                return state.waitForAnswer();
             }
-            return Leftovers.ofOldOwner(s, s.facts().get())
-                    .or(() -> releaseServices(s))
-                    .or(() -> releaseSecrets(s))
-                    .or(() -> s.namespace()
+            return Leftovers.ofOldOwner(state, state.facts().get())
+                    .or(() -> releaseServices(state))
+                    .or(() -> releaseSecrets(state))
+                    .or(() -> state.namespace()
                             .get(Kind.SECRET, TakeoverRecord.keptUsers(record.cluster()))
                             .filter(users -> !RealmFiles.withoutInternal(users).equals(users))
                             .map(users -> new Step.Write(
-                                    "Remove ECK's own users from " + users, RealmFiles.withoutInternal(users))))
+                                    "Remove ECK's own users from " + Metadata.title(users), RealmFiles.withoutInternal(users))))
                     .orElseGet(() -> new Step.Write(
-                            "Remove spec.takeover and the old authority from " + cluster,
+                            "Remove spec.takeover and the old authority from " + Metadata.title(cluster),
                             Preparation.completed(cluster, record)));
         }
-        if (!cluster.isObserved()) {
-            return new Step.Wait("the operator to take charge of " + cluster);
+        if (!Metadata.isObserved(cluster)) {
+            return new Step.Wait("the operator to take charge of " + Metadata.title(cluster));
         }
-        return s.namespace()
+        return state.namespace()
                 .get(Kind.SECRET, TakeoverRecord.oldAuthorities(record.cluster()))
                 .map(Cleanup::delete)
-                .orElseGet(() -> TakeoverPlan.enter(s, Phase.FINISHED, "Record that the takeover is finished"));
+                .orElseGet(() -> TakeoverPlan.enter(state, Phase.FINISHED, "Record that the takeover is finished"));
     }
 
-    private static Optional<Step> releaseServices(Situation s) {
-        return s.record().addresses().stream()
+    private static Optional<Step> releaseServices(TakeoverState state) {
+        return state.record().addresses().stream()
                 .filter(address -> !address.namesPods())
-                .flatMap(address -> s.namespace().get(Kind.SERVICE, address.service()).stream())
-                .filter(service -> service.at("/metadata/ownerReferences")
-                        .findValuesAsText("kind")
-                        .contains(Kind.ECK.toString()))
+                .flatMap(address -> state.namespace().get(Kind.SERVICE, address.service()).stream())
+                .filter(service -> !Metadata.owners(service, Kind.ECK).isEmpty())
                 .findFirst()
                 .map(service -> new Step.Write(
-                        "Keep " + service + ": remove its owner reference",
-                        service.with(json -> json.withObject("/metadata").remove("ownerReferences"))));
+                        "Keep " + Metadata.title(service) + ": remove its owner reference",
+                        Edits.copy(service, copy -> copy.getMetadata().getOwnerReferences().clear())));
     }
 
-    /** Applications mount these two. */
-    private static Optional<Step> releaseSecrets(Situation s) {
+    /** Applications mount ECK's Secrets with the password and with the public certificate, so these must stay. */
+    private static Optional<Step> releaseSecrets(TakeoverState state) {
         return Stream.of("-es-elastic-user", "-es-http-certs-public")
-                .filter(suffix -> s.record().sourceKind() == SourceKind.ECK)
-                .flatMap(suffix -> s.namespace().get(Kind.SECRET, s.record().sourceName() + suffix).stream())
-                .filter(secret -> OWNER_LABELS_OF_ECK.stream().anyMatch(secret.labels()::containsKey)
-                        || !secret.at("/metadata/ownerReferences").isEmpty())
+                .filter(suffix -> state.record().sourceKind() == SourceKind.ECK)
+                .flatMap(suffix -> state.namespace().get(Kind.SECRET, state.record().sourceName() + suffix).stream())
+                .filter(secret -> OWNER_LABELS_OF_ECK.stream().anyMatch(Metadata.labels(secret)::containsKey)
+                        || !secret.getMetadata().getOwnerReferences().isEmpty())
                 .findFirst()
                 .map(secret ->
-                        new Step.Write("Keep " + secret + ": remove the labels of its owner", secret.with(json -> {
-                            json.withObject("/metadata/labels").remove(OWNER_LABELS_OF_ECK);
-                            json.withObject("/metadata").remove("ownerReferences");
+                        new Step.Write("Keep " + Metadata.title(secret) + ": remove the labels of its owner", Edits.copy(secret, copy -> {
+                            OWNER_LABELS_OF_ECK.forEach(Metadata.labels(copy)::remove);
+                            copy.getMetadata().getOwnerReferences().clear();
                         })));
     }
 
     /** The record is deleted last. */
-    private static Step undo(Situation s) {
-        TakeoverRecord record = s.record();
-        return OldNodes.seeds(s, false)
-                .or(() -> s.cluster()
-                        .filter(cluster -> Preparation.isOurs(cluster, record) && !cluster.isDeleting())
+    private static Step undo(TakeoverState state) {
+        TakeoverRecord record = state.record();
+        return OldNodes.seeds(state, false)
+                .or(() -> state.cluster()
+                        .filter(cluster -> Preparation.isOurs(cluster, record) && !cluster.isMarkedForDeletion())
                         .map(Cleanup::delete))
                 .or(() -> record.nodes().stream()
-                        .filter(node -> VolumeSteps.mayDeleteNewClaim(s, node))
-                        .flatMap(node -> s.claim(Side.NEW, node).filter(claim -> !claim.isDeleting()).stream())
+                        .filter(node -> VolumeSteps.mayDeleteNewClaim(state, node))
+                        .flatMap(node -> state.claim(Side.NEW, node).filter(claim -> !claim.isMarkedForDeletion()).stream())
                         .findFirst()
                         .map(Cleanup::delete))
-                .or(() -> Stream.of(Kind.values())
-                        .flatMap(kind -> s.namespace().all(kind).stream())
-                        .filter(object -> object.at("/metadata/ownerReferences")
-                                .valueStream()
-                                .anyMatch(owner -> owner.path("kind").asText().equals(Kind.CLUSTER.toString())
-                                        && owner.path("name").asText().equals(record.cluster())))
+                .or(() -> state.namespace().all(Kind.OF_STEPS).stream()
+                        .filter(object -> Metadata.owners(object, Kind.CLUSTER).contains(record.cluster()))
                         .findFirst()
-                        .map(object -> new Step.Wait("Kubernetes to delete " + object)))
-                .or(() -> copies(s.namespace(), record.cluster()).stream()
+                        .map(object -> new Step.Wait("Kubernetes to delete " + Metadata.title(object))))
+                .or(() -> copies(state.namespace(), record.cluster()).stream()
                         .findFirst()
                         .map(Cleanup::delete))
-                .orElseGet(() -> delete(s.namespace()
+                .orElseGet(() -> delete(state.namespace()
                         .get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster()))
                         .orElseThrow()));
     }
 
-    /** The Secrets and ConfigMaps that a takeover has created, except its record. */
-    public static List<KubeObject> copies(Namespace namespace, String cluster) {
-        return Stream.of(Kind.SECRET, Kind.CONFIG_MAP)
-                .flatMap(kind -> namespace.all(kind).stream())
+    /** Returns the Secrets and ConfigMaps that a takeover has created, except its record. */
+    public static List<HasMetadata> copies(Namespace namespace, String cluster) {
+        return namespace.all(List.of(Kind.SECRET, Kind.CONFIG_MAP)).stream()
                 .filter(object ->
-                        cluster.equals(object.labels().get(TakeoverRecord.LABEL)) && !TakeoverRecord.isStoredIn(object))
+                        cluster.equals(Metadata.labels(object).get(TakeoverRecord.LABEL)) && !(object instanceof ConfigMap map && TakeoverRecord.isStoredIn(map)))
                 .toList();
     }
 
@@ -124,10 +121,10 @@ public final class Cleanup {
         return namespace.get(Kind.CLUSTER, cluster).isEmpty()
                 && namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(cluster)).isEmpty()
                 && namespace.all(Kind.CLAIM).stream()
-                        .noneMatch(claim -> cluster.equals(claim.labels().get(Labels.CLUSTER)));
+                        .noneMatch(claim -> cluster.equals(Metadata.labels(claim).get(Labels.CLUSTER)));
     }
 
-    private static Step delete(KubeObject object) {
-        return new Step.Delete("Delete " + object, object);
+    private static Step delete(HasMetadata object) {
+        return new Step.Delete("Delete " + Metadata.title(object), object);
     }
 }

@@ -8,32 +8,32 @@ import java.util.Optional;
 final class FullStopPlan {
     private FullStopPlan() {}
 
-    /** Empty if the destination asks for all nodes. */
-    static Optional<Step> next(Situation s) {
-        List<Node> nodes = s.record().nodes();
+    /** There is no step if the destination asks for all nodes. */
+    static Optional<Step> next(TakeoverState state) {
+        List<Node> nodes = state.record().nodes();
         Optional<Node> running =
-                nodes.stream().filter(node -> s.isWanted(s.from(), node)).findFirst();
+                nodes.stream().filter(node -> state.isWanted(state.from(), node)).findFirst();
         if (running.isPresent()) {
-            boolean begun = !nodes.stream().allMatch(node -> s.isWanted(s.from(), node));
-            return (begun ? Optional.<Step>empty() : prepare(s))
-                    .or(() -> running.map(node -> ScaleSteps.stop(s, node, 0)));
+            boolean begun = !nodes.stream().allMatch(node -> state.isWanted(state.from(), node));
+            return (begun ? Optional.<Step>empty() : prepare(state))
+                    .or(() -> running.map(node -> ScaleSteps.stop(state, node, 0)));
         }
         List<Node> waiting =
-                nodes.stream().filter(node -> !s.isWanted(s.to(), node)).toList();
+                nodes.stream().filter(node -> !state.isWanted(state.to(), node)).toList();
         return waiting.stream()
-                .flatMap(node -> VolumeSteps.move(s, node).stream())
+                .flatMap(node -> VolumeSteps.move(state, node).stream())
                 .findFirst()
-                .or(() -> AddressSteps.allTo(s, s.to()))
+                .or(() -> AddressSteps.allTo(state, state.to()))
                 .or(() -> waiting.stream()
                         .findFirst()
                         .map(node -> ScaleSteps.start(
-                                s, node, s.record().nodesOf(node.pool()).size())));
+                                state, node, state.record().nodesOf(node.pool()).size())));
     }
 
     /** The way back must also work if the new nodes have not formed a cluster. */
-    private static Optional<Step> prepare(Situation s) {
-        Optional<Step> held = s.to() == Side.NEW ? StopRule.checkAll(s) : Optional.empty();
-        return held.or(() -> s.facts()
+    private static Optional<Step> prepare(TakeoverState state) {
+        Optional<Step> held = state.to() == Side.NEW ? StopRule.checkAll(state) : Optional.empty();
+        return held.or(() -> state.facts()
                 .filter(facts -> !Leftovers.holdsReplicas(facts))
                 .map(facts -> new Step.HoldReplicas("Flush, and allocate no replicas until all nodes are back")));
     }

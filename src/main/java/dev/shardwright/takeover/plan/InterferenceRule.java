@@ -1,14 +1,18 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds whatever would undo a step of a takeover. It is checked before each step. */
 public final class InterferenceRule {
@@ -17,42 +21,47 @@ public final class InterferenceRule {
     private InterferenceRule() {}
 
     public static List<String> find(
-            SourceKind kind, String name, List<NodeSet> sets, Namespace namespace, boolean gitOpsSuspended) {
+            SourceKind kind, String name, List<NodeSet> sets, Namespace namespace, boolean gitOpsSuspended, CommandLines commands) {
         List<String> found = new ArrayList<>();
-        Optional<KubeObject> eck = namespace.get(Kind.ECK, name).filter(any -> kind == SourceKind.ECK);
-        eck.filter(resource -> !"false".equals(resource.annotations().get(MANAGED)))
-                .ifPresent(resource -> found.add("ECK manages " + resource
-                        + ", and would start each stopped node again. Run: kubectl annotate -n " + namespace.name()
-                        + " elasticsearch " + name + " --overwrite " + MANAGED + "=false"));
-        Stream.concat(eck.stream(), sets.stream().map(NodeSet::statefulSet))
-                .filter(object -> !gitOpsSuspended)
-                .flatMap(object -> tracker(object)
-                        .map(tool -> tool + " tracks " + object + ", and would undo the steps. Suspend its"
-                                + " synchronization, without pruning, and add --gitops-suspended.")
-                        .stream())
-                .findFirst()
-                .ifPresent(found::add);
+        List<HasMetadata> applied = new ArrayList<>();
+        if (kind == SourceKind.ECK && namespace.get(Kind.ECK, name).isPresent()) {
+            HasMetadata resource = namespace.get(Kind.ECK, name).get();
+            applied.add(resource);
+            if (!"false".equals(Metadata.annotations(resource).get(MANAGED))) {
+                found.add("ECK manages " + Metadata.title(resource) + ", and would start each stopped node again. Run: "
+                        + commands.kubectl("annotate", "elasticsearch", name, "--overwrite", MANAGED + "=false"));
+            }
+        }
+        sets.forEach(set -> applied.add(set.statefulSet()));
+        for (HasMetadata object : applied) {
+            Optional<String> tool = tracker(object);
+            if (tool.isPresent() && !gitOpsSuspended) {
+                found.add(tool.get() + " tracks " + Metadata.title(object) + ", and would undo the steps. Suspend its"
+                        + " synchronization, without pruning, and add --gitops-suspended.");
+                break;
+            }
+        }
         for (NodeSet set : sets) {
-            namespace.all(Kind.AUTOSCALER).stream()
-                    .filter(scaler -> scaler.text("/spec/scaleTargetRef/kind").equals("StatefulSet")
-                            && scaler.text("/spec/scaleTargetRef/name").equals(set.name()))
-                    .forEach(scaler ->
-                            found.add(scaler + " scales " + set + ", and would start stopped nodes again. Delete it."));
-            if (set.statefulSet()
-                    .text("/spec/persistentVolumeClaimRetentionPolicy/whenScaled")
-                    .equals("Delete")) {
-                found.add(
-                        set
-                                + " deletes the claims of stopped pods. Set spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain.");
+            for (HorizontalPodAutoscaler scaler : namespace.all(Kind.AUTOSCALER)) {
+                CrossVersionObjectReference target = scaler.getSpec().getScaleTargetRef();
+                if (target.getKind().equals("StatefulSet") && target.getName().equals(set.name())) {
+                    found.add(Metadata.title(scaler) + " scales " + set
+                            + ", and would start stopped nodes again. Delete it.");
+                }
+            }
+            var retention = set.statefulSet().getSpec().getPersistentVolumeClaimRetentionPolicy();
+            if (retention != null && "Delete".equals(retention.getWhenScaled())) {
+                found.add(set + " deletes the claims of stopped pods."
+                        + " Set spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain.");
             }
         }
         return found;
     }
 
     /** Argo CD can also track by a label that Helm sets, too. Then only its field manager shows it. */
-    private static Optional<String> tracker(KubeObject object) {
-        String marks = object.labels().keySet() + " " + object.annotations().keySet() + " "
-                + object.at("/metadata/managedFields").findValuesAsText("manager");
+    private static Optional<String> tracker(HasMetadata object) {
+        String marks = Metadata.labels(object).keySet() + " " + Metadata.annotations(object).keySet() + " "
+                + object.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getManager).toList();
         if (marks.contains("argocd")) {
             return Optional.of("Argo CD");
         }

@@ -25,7 +25,7 @@ public final class Leftovers {
     /** ECK's pods register their own restart, and only ECK removes that. */
     private static final String REASON_OF_ECK_PODS = "pre-stop hook";
 
-    /** ECK's autoscaler sets them. */
+    /** ECK's autoscaler sets these settings. */
     private static final List<String> OF_ECK = List.of(
             "xpack.ml.max_ml_node_size", "xpack.ml.max_lazy_ml_nodes", "xpack.ml.use_auto_machine_memory_percent");
 
@@ -37,17 +37,17 @@ public final class Leftovers {
     }
 
     /** A registration keeps a running node out of the Services. */
-    static Optional<Step> registrations(Situation s, Optional<Node> stopping) {
-        return s.facts().stream()
+    static Optional<Step> registrations(TakeoverState state, Optional<Node> stopping) {
+        return state.facts().stream()
                 .flatMap(facts -> facts.registrations().stream())
                 .filter(Leftovers::isRemovable)
                 .flatMap(entry ->
-                        s.record().nodes().stream().filter(node -> node.id().equals(entry.nodeId())))
-                .filter(node -> !stopping.equals(Optional.of(node)) && s.runs(s.sideOf(node), node))
+                        state.record().nodes().stream().filter(node -> node.id().equals(entry.nodeId())))
+                .filter(node -> !stopping.equals(Optional.of(node)) && state.runs(state.sideOf(node), node))
                 .findFirst()
                 .map(node -> new Step.ForgetShutdown(
                         "Remove the registered restart of "
-                                + node.on(s.sideOf(node)).pod(),
+                                + node.on(state.sideOf(node)).pod(),
                         node.id()));
     }
 
@@ -55,15 +55,15 @@ public final class Leftovers {
         return ONLY_PRIMARIES.equals(facts.settings().get(ALLOCATION));
     }
 
-    /** When all nodes are back. */
-    static Optional<Step> ofMove(Situation s) {
-        return registrations(s, Optional.empty()).or(() -> s.facts()
-                .filter(facts -> s.record().fullStop() && holdsReplicas(facts))
+    /** Removes what the move has set, when all nodes are back. */
+    static Optional<Step> ofMove(TakeoverState state) {
+        return registrations(state, Optional.empty()).or(() -> state.facts()
+                .filter(facts -> state.record().fullStop() && holdsReplicas(facts))
                 .map(facts -> new Step.RemoveSettings("Allocate replicas again", List.of(ALLOCATION))));
     }
 
-    /** What concerns only nodes that no longer exist, or only the old owner. */
-    static Optional<Step> ofOldOwner(Situation s, ClusterFacts facts) {
+    /** Removes what concerns only nodes that no longer exist, or only the old owner. */
+    static Optional<Step> ofOldOwner(TakeoverState state, ClusterFacts facts) {
         Set<String> members = new HashSet<>();
         facts.view().nodes().forEach(member -> members.addAll(List.of(member.id(), member.name())));
         List<String> keys = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class Leftovers {
             boolean isDefault = key.equals(ALLOCATION) && value.equals("all");
             if (excludesNobody
                     || isDefault
-                    || (OF_ECK.contains(key) && s.record().sourceKind() == SourceKind.ECK)) {
+                    || (OF_ECK.contains(key) && state.record().sourceKind() == SourceKind.ECK)) {
                 keys.add(key);
             }
         });

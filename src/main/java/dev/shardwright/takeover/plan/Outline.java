@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class Outline {
     private Outline() {}
 
-    /** All steps in the direction of the record, from the start. */
+    /** Returns all steps in the direction of the record, from the start. */
     public static List<String> steps(TakeoverRecord record) {
         boolean forwards = record.to() == Side.NEW;
         List<Node> nodes = forwards ? record.nodes() : record.nodes().reversed();

@@ -1,10 +1,12 @@
 package dev.shardwright.takeover.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
-import java.util.List;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,46 +17,43 @@ final class PodWaits {
 
     private PodWaits() {}
 
-    static Step of(Situation s, Side side, Node node) {
+    static Step of(TakeoverState state, Side side, Node node) {
         String name = node.on(side).pod();
-        Optional<KubeObject> found = s.pod(side, node).filter(pod -> !pod.isDeleting());
+        Optional<Pod> found = state.pod(side, node).filter(pod -> !pod.isMarkedForDeletion());
         if (found.isEmpty()) {
             return new Step.Wait(
-                    "the pod " + name + " to be created" + (side == Side.NEW ? Preparation.stalled(s) : ""));
+                    "the pod " + name + " to be created" + (side == Side.NEW ? Preparation.stalled(state) : ""));
         }
-        KubeObject pod = found.get();
-        String kubectl = "kubectl -n " + s.namespace().name();
-        for (String list : List.of("/status/initContainerStatuses", "/status/containerStatuses")) {
-            for (JsonNode container : pod.at(list)) {
-                String reason = container.at("/state/waiting/reason").asText();
-                if (PERMANENT.contains(reason)
-                        || (reason.equals("CrashLoopBackOff")
-                                && container.path("restartCount").asInt() >= CRASHES)) {
-                    return new Step.Blocked("The pod " + name + " does not start: " + reason
-                            + ". See " + kubectl + " describe pod " + name + " and " + kubectl + " logs " + name
-                            + " -c "
-                            + container.path("name").asText() + ".");
-                }
+        Pod pod = found.get();
+        for (ContainerStatus container : Pods.containers(pod)) {
+            String reason = waiting(container).map(ContainerStateWaiting::getReason).orElse("");
+            if (PERMANENT.contains(reason)
+                    || (reason.equals("CrashLoopBackOff") && container.getRestartCount() >= CRASHES)) {
+                return new Step.Blocked("The pod " + name + " does not start: " + reason + ". See:\n  "
+                        + state.commands().kubectl("describe", "pod", name) + "\n  "
+                        + state.commands().kubectl("logs", name, "-c", container.getName()));
             }
         }
-        if (pod.text("/status/phase").equals("Pending")) {
-            String why = Json.entry(pod.at("/status/conditions"), "type", "PodScheduled")
-                    .path("message")
-                    .asText();
+        if (Pods.phase(pod).equals("Pending")) {
+            String why = Pods.condition(pod, "PodScheduled").map(PodCondition::getMessage).orElse("");
             return new Step.Wait("the pod " + name + " to start" + (why.isEmpty() ? "" : ": " + why));
         }
-        if (s.facts().isEmpty()) {
-            return s.waitForAnswer();
+        if (state.facts().isEmpty()) {
+            return state.waitForAnswer();
         }
-        if (s.isMember(side, node)) {
+        if (state.isMember(side, node)) {
             return new Step.Wait("the pod " + name + " to be ready");
         }
-        return s.facts()
+        return state.facts()
                 .get()
                 .member(name)
                 .<Step>map(other -> new Step.Blocked(name + " has joined with the node ID " + other.id()
                         + " instead of " + node.id() + ", so it does not use the data on PersistentVolume "
                         + node.volume() + ". Check the mounts of this pod."))
                 .orElse(new Step.Wait(name + " to join the cluster"));
+    }
+
+    private static Optional<ContainerStateWaiting> waiting(ContainerStatus container) {
+        return Optional.ofNullable(container.getState()).map(ContainerState::getWaiting);
     }
 }

@@ -3,84 +3,84 @@ package dev.shardwright.takeover.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.PemBlocks;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
 /** What must exist before an old node stops: the ElasticCluster without nodes, and trust in both directions. */
 public final class Preparation {
     private Preparation() {}
 
-    static Optional<Step> next(Situation s) {
-        TakeoverRecord record = s.record();
-        if (s.cluster().isEmpty()) {
+    static Optional<Step> next(TakeoverState state) {
+        TakeoverRecord record = state.record();
+        if (state.cluster().isEmpty()) {
             return Optional.of(new Step.Write(
                     "Create ElasticCluster " + record.cluster() + " without nodes", withoutNodes(record)));
         }
-        boolean begun = record.nodes().stream().anyMatch(node -> !s.isWanted(Side.OLD, node));
-        KubeObject cluster = s.cluster().get();
+        boolean begun = record.nodes().stream().anyMatch(node -> !state.isWanted(Side.OLD, node));
+        ElasticCluster cluster = state.cluster().get();
         // The operator publishes it only for a cluster that trusts others, as in a rolling takeover.
-        boolean hasAuthority = !PemBlocks.of(OldNodes.published(s).orElse("")).isEmpty();
-        boolean prepared = cluster.isObserved() && stalled(s).isEmpty() && (record.fullStop() || hasAuthority);
+        boolean hasAuthority = !PemBlocks.of(OldNodes.published(state).orElse("")).isEmpty();
+        boolean prepared = Metadata.isObserved(cluster) && stalled(state).isEmpty() && (record.fullStop() || hasAuthority);
         if (!begun && !prepared) {
-            return Optional.of(new Step.Wait("the operator to prepare " + cluster
-                    + (stalled(s).isEmpty()
+            return Optional.of(new Step.Wait("the operator to prepare " + Metadata.title(cluster)
+                    + (stalled(state).isEmpty()
                             ? ". If this lasts, check that it runs and watches this namespace"
-                            : stalled(s))));
+                            : stalled(state))));
         }
-        return OldNodes.trust(s)
-                .or(() -> OldNodes.seeds(s, true))
-                .or(() -> begun ? Optional.empty() : OldNodes.awaitTrust(s));
+        return OldNodes.trust(state)
+                .or(() -> OldNodes.seeds(state, true))
+                .or(() -> begun ? Optional.empty() : OldNodes.awaitTrust(state));
     }
 
-    static String stalled(Situation s) {
-        return s.cluster()
-                .flatMap(cluster -> cluster.condition("Stalled"))
-                .map(stalled -> ": " + stalled.path("message").asText())
+    static String stalled(TakeoverState state) {
+        return state.cluster().map(ElasticCluster::getStatus).stream()
+                .flatMap(status -> status.conditions().stream())
+                .filter(condition -> condition.getType().equals("Stalled") && condition.getStatus().equals("True"))
+                .map(stalled -> ": " + stalled.getMessage())
+                .findFirst()
                 .orElse("");
     }
 
-    static boolean isOurs(KubeObject cluster, TakeoverRecord record) {
-        return cluster.text("/spec/takeover/clusterUUID").equals(record.clusterUuid());
+    static boolean isOurs(ElasticCluster cluster, TakeoverRecord record) {
+        return cluster.getSpec().takesOver() && record.clusterUuid().equals(cluster.getSpec().takeover().clusterUUID());
     }
 
-    /** The ElasticCluster at the start of a takeover. */
-    public static KubeObject withoutNodes(TakeoverRecord record) {
-        return new KubeObject(Kind.CLUSTER, record.resource()).with(json -> {
-            json.at("/spec/nodePools")
-                    .forEach(pool -> ((ObjectNode) pool).put("replicas", 0).remove("autoscaling"));
-            ObjectNode takeover = json.withObject("/spec/takeover").put("clusterUUID", record.clusterUuid());
-            if (!record.fullStop()) {
-                takeover.set("seedHosts", Json.of(record.seedHosts()));
-                takeover.set("podLabels", Json.of(record.podLabels()));
-                json.withArray("/spec/transport/trustedCAs")
-                        .addObject()
-                        .put("secretName", TakeoverRecord.oldAuthorities(record.cluster()));
-            }
-        });
+    /** Returns the ElasticCluster at the start of a takeover. It has only the fields that the user has reviewed. */
+    public static HasMetadata withoutNodes(TakeoverRecord record) {
+        ObjectNode manifest = record.resource().deepCopy();
+        manifest.at("/spec/nodePools")
+                .forEach(pool -> ((ObjectNode) pool).put("replicas", 0).remove("autoscaling"));
+        ObjectNode takeover = manifest.withObject("/spec/takeover").put("clusterUUID", record.clusterUuid());
+        if (!record.fullStop()) {
+            takeover.set("seedHosts", Json.of(record.seedHosts()));
+            takeover.set("podLabels", Json.of(record.podLabels()));
+            manifest.withArray("/spec/transport/trustedCAs")
+                    .addObject()
+                    .put("secretName", TakeoverRecord.oldAuthorities(record.cluster()));
+        }
+        return Json.asWritten(manifest);
     }
 
-    /** Takes back what {@link #withoutNodes} has changed. Other changes of the resource stay. */
-    static KubeObject completed(KubeObject cluster, TakeoverRecord record) {
-        return cluster.with(json -> {
-            ObjectNode spec = json.withObject("/spec");
-            spec.remove("takeover");
-            ArrayNode trusted = spec.withArray("/transport/trustedCAs");
-            trusted.removeIf(
-                    ca -> ca.path("secretName").asText().equals(TakeoverRecord.oldAuthorities(record.cluster())));
-            if (trusted.isEmpty()) {
-                spec.remove("transport");
+    /** Takes back what {@link #withoutNodes} has changed in the manifest. Other changes of the resource stay. */
+    static HasMetadata completed(ElasticCluster cluster, TakeoverRecord record) {
+        JsonNode manifest = Json.of(cluster);
+        ObjectNode spec = manifest.withObject("/spec");
+        spec.remove("takeover");
+        ArrayNode trusted = spec.withArray("/transport/trustedCAs");
+        trusted.removeIf(ca -> ca.path("secretName").asText().equals(TakeoverRecord.oldAuthorities(record.cluster())));
+        if (trusted.isEmpty()) {
+            spec.remove("transport");
+        }
+        for (JsonNode pool : spec.path("nodePools")) {
+            JsonNode reviewed = Json.entry(record.resource().at("/spec/nodePools"), "name", pool.path("name").asText());
+            if (reviewed.has("autoscaling")) {
+                ((ObjectNode) pool).set("autoscaling", reviewed.get("autoscaling"));
             }
-            for (JsonNode pool : spec.path("nodePools")) {
-                Json.entry(
-                                record.resource().at("/spec/nodePools"),
-                                "name",
-                                pool.path("name").asText())
-                        .optional("autoscaling")
-                        .ifPresent(autoscaling -> ((ObjectNode) pool).set("autoscaling", autoscaling));
-            }
-        });
+        }
+        return Json.asWritten(manifest);
     }
 }

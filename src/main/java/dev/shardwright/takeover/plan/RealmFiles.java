@@ -2,8 +2,9 @@ package dev.shardwright.takeover.plan;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.KubeObject;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -23,16 +24,16 @@ public final class RealmFiles {
         return name.startsWith("elastic-internal") || name.startsWith("elastic_internal");
     }
 
-    static KubeObject withoutInternal(KubeObject secret) {
+    static Secret withoutInternal(Secret secret) {
         return without(secret, RealmFiles::isInternal, RealmFiles::isInternal);
     }
 
-    public static KubeObject without(KubeObject secret, Predicate<String> user, Predicate<String> role) {
+    public static Secret without(Secret secret, Predicate<String> user, Predicate<String> role) {
         StringBuilder users = new StringBuilder();
-        entries(secret.data(USERS).orElse(""))
+        entries(Data.text(secret, USERS).orElse(""))
                 .forEach((name, hash) -> users.append(user.test(name) ? "" : name + ":" + hash + "\n"));
         StringBuilder members = new StringBuilder();
-        entries(secret.data(USERS_ROLES).orElse("")).forEach((name, list) -> {
+        entries(Data.text(secret, USERS_ROLES).orElse("")).forEach((name, list) -> {
             String kept = Stream.of(list.split(","))
                     .map(String::strip)
                     .filter(user.negate())
@@ -40,14 +41,13 @@ public final class RealmFiles {
                     .collect(Collectors.joining(","));
             members.append(kept.isEmpty() ? "" : name + ":" + kept + "\n");
         });
-        ObjectNode roles = secret.data(ROLES).flatMap(Json::readYaml).orElse(JsonNodeFactory.instance.objectNode());
+        ObjectNode roles = Data.text(secret, ROLES).flatMap(Json::readYaml).orElse(JsonNodeFactory.instance.objectNode());
         roles.remove(roles.propertyStream().map(Map.Entry::getKey).filter(role).toList());
-        return secret.withData(USERS, users.toString())
-                .withData(USERS_ROLES, members.toString())
-                .withData(ROLES, Json.yaml(roles));
+        return Data.with(
+                secret, Map.of(USERS, users.toString(), USERS_ROLES, members.toString(), ROLES, Json.yaml(roles)));
     }
 
-    /** The lines name:value of a file. The values of a name that has several lines are joined with commas. */
+    /** Returns the lines name:value of a file. The values of a name that has several lines are joined with commas. */
     public static Map<String, String> entries(String file) {
         Map<String, String> entries = new TreeMap<>();
         file.lines()

@@ -7,57 +7,57 @@ import java.util.Optional;
 final class RollingPlan {
     private RollingPlan() {}
 
-    /** Empty if the destination asks for all nodes. */
-    static Optional<Step> next(Situation s) {
-        Optional<Node> between = s.order().stream()
-                .filter(node -> !s.isWanted(s.from(), node) && !s.isWanted(s.to(), node))
+    /** There is no step if the destination asks for all nodes. */
+    static Optional<Step> next(TakeoverState state) {
+        Optional<Node> between = state.order().stream()
+                .filter(node -> !state.isWanted(state.from(), node) && !state.isWanted(state.to(), node))
                 .findFirst();
         if (between.isPresent()) {
-            return between.map(node -> start(s, node));
+            return between.map(node -> start(state, node));
         }
         Optional<Node> leaving =
-                s.order().stream().filter(node -> s.isWanted(s.from(), node)).findFirst();
-        Optional<Step> held = leaving.flatMap(node -> StopRule.check(s, node));
+                state.order().stream().filter(node -> state.isWanted(state.from(), node)).findFirst();
+        Optional<Step> held = leaving.flatMap(node -> StopRule.check(state, node));
         Optional<Node> stopping = leaving.filter(node -> held.isEmpty());
-        return Leftovers.registrations(s, stopping)
-                .or(() -> AddressSteps.returnPods(s, stopping))
+        return Leftovers.registrations(state, stopping)
+                .or(() -> AddressSteps.returnPods(state, stopping))
                 .or(() -> held)
-                .or(() -> stopping.map(node -> stop(s, node)));
+                .or(() -> stopping.map(node -> stop(state, node)));
     }
 
-    private static Step stop(Situation s, Node node) {
-        return AddressSteps.avoid(s, node)
-                .or(() -> register(s, node))
-                .or(() -> awaitShutdown(s, node))
-                .orElseGet(() -> ScaleSteps.stop(s, node, node.on(s.from()).ordinal()));
+    private static Step stop(TakeoverState state, Node node) {
+        return AddressSteps.avoid(state, node)
+                .or(() -> register(state, node))
+                .or(() -> awaitShutdown(state, node))
+                .orElseGet(() -> ScaleSteps.stop(state, node, node.on(state.from()).ordinal()));
     }
 
-    private static Optional<Step> register(Situation s, Node node) {
-        boolean registered = s.facts().stream()
+    private static Optional<Step> register(TakeoverState state, Node node) {
+        boolean registered = state.facts().stream()
                 .flatMap(facts -> facts.registrations().stream())
                 .anyMatch(entry -> entry.nodeId().equals(node.id()));
-        return node.keepsVolume() && s.isMember(s.from(), node) && !registered
+        return node.keepsVolume() && state.isMember(state.from(), node) && !registered
                 ? Optional.of(new Step.RegisterRestart(
                         "Flush, and register the restart of "
-                                + node.on(s.from()).pod(),
+                                + node.on(state.from()).pod(),
                         node.id()))
                 : Optional.empty();
     }
 
     /** Machine learning moves its jobs first. Elasticsearch limits that to ten minutes. */
-    private static Optional<Step> awaitShutdown(Situation s, Node node) {
-        boolean unfinished = s.facts().stream()
+    private static Optional<Step> awaitShutdown(TakeoverState state, Node node) {
+        boolean unfinished = state.facts().stream()
                 .flatMap(facts -> facts.registrations().stream())
                 .anyMatch(entry -> entry.nodeId().equals(node.id()) && !entry.complete());
-        return unfinished && s.isMember(s.from(), node)
+        return unfinished && state.isMember(state.from(), node)
                 ? Optional.of(new Step.Wait("Elasticsearch to report the shutdown of "
-                        + node.on(s.from()).pod() + " as complete: see GET _nodes/shutdown"))
+                        + node.on(state.from()).pod() + " as complete: see GET _nodes/shutdown"))
                 : Optional.empty();
     }
 
-    private static Step start(Situation s, Node node) {
-        return VolumeSteps.move(s, node)
-                .or(() -> AddressSteps.namePod(s, node))
-                .orElseGet(() -> ScaleSteps.start(s, node, node.on(s.to()).ordinal() + 1));
+    private static Step start(TakeoverState state, Node node) {
+        return VolumeSteps.move(state, node)
+                .or(() -> AddressSteps.namePod(state, node))
+                .orElseGet(() -> ScaleSteps.start(state, node, node.on(state.to()).ordinal() + 1));
     }
 }

@@ -1,20 +1,20 @@
 package dev.shardwright.takeover.plan;
 
-import dev.shardwright.takeover.objects.KubeObject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /** What a takeover does next. The text is a line of its progress. */
 public sealed interface Step {
     String text();
 
-    /** Creates an object, or replaces it unless it has changed since it was read. */
-    record Write(String text, KubeObject object) implements Step {}
+    /** Creates an object, or changes it unless it has changed since it was read. */
+    record Write(String text, HasMetadata object) implements Step {}
 
-    /** A write after which proxies need some time to send no more requests to a pod. */
-    record Reroute(String text, KubeObject object) implements Step {}
+    /** Writes an object. Proxies then need some time until they send no more requests to a pod. */
+    record Reroute(String text, HasMetadata object) implements Step {}
 
     /** Deletes an object unless it has changed since it was read. */
-    record Delete(String text, KubeObject object) implements Step {}
+    record Delete(String text, HasMetadata object) implements Step {}
 
     /** Flushes all indices, and tells the cluster to wait for the node instead of copying its shards. */
     record RegisterRestart(String text, String nodeId) implements Step {}
@@ -30,10 +30,10 @@ public sealed interface Step {
 
     record RemoveDesiredNodes(String text) implements Step {}
 
-    /** Something that ends by itself. */
+    /** Waits for something that ends by itself. */
     record Wait(String text) implements Step {}
 
-    /** Something that only a person can end. */
+    /** Stops at something that only a person can end. */
     record Blocked(String text) implements Step {}
 
     record Finished(String text) implements Step {}

@@ -3,6 +3,7 @@ package dev.shardwright.takeover.plan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import java.util.List;
 import java.util.Locale;
@@ -14,22 +15,22 @@ import java.util.function.Predicate;
 final class StopRule {
     private StopRule() {}
 
-    /** For one node of a rolling takeover. */
-    static Optional<Step> check(Situation s, Node node) {
-        boolean back = s.to() == Side.OLD;
-        if (back && servesNothing(s, node)) {
+    /** Checks the stop of one node in a rolling takeover. */
+    static Optional<Step> check(TakeoverState state, Node node) {
+        boolean back = state.to() == Side.OLD;
+        if (back && servesNothing(state, node)) {
             return Optional.empty();
         }
-        Optional<Step> absent = absent(s, other -> !other.equals(node));
+        Optional<Step> absent = absent(state, other -> !other.equals(node));
         if (absent.isPresent()) {
             return absent;
         }
-        ClusterFacts facts = s.facts().orElseThrow();
+        ClusterFacts facts = state.facts().orElseThrow();
         // A new node can be the reason why the cluster is not green, so the way back does not wait for that.
         if (!back && facts.health() != ClusterHealth.Status.GREEN) {
             return Optional.of(waitForHealth(facts, ClusterHealth.Status.GREEN));
         }
-        String pod = node.on(s.from()).pod();
+        String pod = node.on(state.from()).pod();
         Set<String> onlyCopies = facts.onlyCopiesOn(pod);
         if (!onlyCopies.isEmpty()) {
             return Optional.of(
@@ -49,29 +50,29 @@ final class StopRule {
                         "a majority of voting master nodes without " + pod + ": " + left + " of " + voters.size()));
     }
 
-    /** For a full stop. */
-    static Optional<Step> checkAll(Situation s) {
-        return absent(s, node -> false).or(() -> s.facts()
+    /** Checks the stop of all nodes at once. */
+    static Optional<Step> checkAll(TakeoverState state) {
+        return absent(state, node -> false).or(() -> state.facts()
                 .filter(facts -> facts.health() == ClusterHealth.Status.RED)
                 .map(facts -> waitForHealth(facts, ClusterHealth.Status.YELLOW)));
     }
 
     /** A node that has not joined can go back whatever the health is. */
-    private static boolean servesNothing(Situation s, Node node) {
-        boolean hasProcess = s.pod(s.from(), node)
-                .filter(pod -> !pod.text("/status/phase").equals("Pending"))
+    private static boolean servesNothing(TakeoverState state, Node node) {
+        boolean hasProcess = state.pod(state.from(), node)
+                .filter(pod -> !Pods.phase(pod).equals("Pending"))
                 .isPresent();
-        return s.facts()
-                .map(facts -> facts.member(node.on(s.from()).pod()).isEmpty())
+        return state.facts()
+                .map(facts -> facts.member(node.on(state.from()).pod()).isEmpty())
                 .orElse(!hasProcess);
     }
 
-    private static Optional<Step> absent(Situation s, Predicate<Node> mustBeReady) {
-        return s.order().stream()
+    private static Optional<Step> absent(TakeoverState state, Predicate<Node> mustBeReady) {
+        return state.order().stream()
                 .filter(node ->
-                        !s.runs(s.sideOf(node), node) || (mustBeReady.test(node) && !s.isReady(s.sideOf(node), node)))
+                        !state.runs(state.sideOf(node), node) || (mustBeReady.test(node) && !state.isReady(state.sideOf(node), node)))
                 .findFirst()
-                .map(node -> PodWaits.of(s, s.sideOf(node), node));
+                .map(node -> PodWaits.of(state, state.sideOf(node), node));
     }
 
     static Step waitForHealth(ClusterFacts facts, ClusterHealth.Status wanted) {

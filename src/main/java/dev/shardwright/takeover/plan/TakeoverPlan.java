@@ -1,9 +1,10 @@
 package dev.shardwright.takeover.plan;
 
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,55 +12,55 @@ import java.util.stream.Stream;
 public final class TakeoverPlan {
     private TakeoverPlan() {}
 
-    public static Step next(Situation s) {
-        return switch (s.record().phase()) {
+    public static Step next(TakeoverState state) {
+        return switch (state.record().phase()) {
             case MOVING ->
-                interference(s)
-                        .or(() -> VolumeSteps.retain(s))
-                        .or(() -> s.to() == Side.NEW ? Preparation.next(s) : Optional.empty())
-                        .or(() -> s.record().fullStop() ? FullStopPlan.next(s) : RollingPlan.next(s))
-                        .or(() -> arrival(s))
+                interference(state)
+                        .or(() -> VolumeSteps.retain(state))
+                        .or(() -> state.to() == Side.NEW ? Preparation.next(state) : Optional.empty())
+                        .or(() -> state.record().fullStop() ? FullStopPlan.next(state) : RollingPlan.next(state))
+                        .or(() -> arrival(state))
                         .orElseGet(() -> enter(
-                                s,
+                                state,
                                 Phase.CLEANING_UP,
-                                "All nodes have moved" + (s.to() == Side.OLD ? " back" : "")
+                                "All nodes have moved" + (state.to() == Side.OLD ? " back" : "")
                                         + ". From here on, the direction cannot change"));
-            case CLEANING_UP -> Cleanup.next(s);
-            case FINISHED -> new Step.Finished(Outline.afterwards(s.record()));
+            case CLEANING_UP -> Cleanup.next(state);
+            case FINISHED -> new Step.Finished(Outline.afterwards(state.record()));
         };
     }
 
-    static Step enter(Situation s, Phase phase, String text) {
-        KubeObject stored = s.namespace()
-                .get(Kind.CONFIG_MAP, TakeoverRecord.name(s.record().cluster()))
+    static Step enter(TakeoverState state, Phase phase, String text) {
+        ConfigMap stored = state.namespace()
+                .get(Kind.CONFIG_MAP, TakeoverRecord.name(state.record().cluster()))
                 .orElseThrow();
-        return new Step.Write(text, s.record().in(phase).storedIn(stored));
+        return new Step.Write(text, state.record().in(phase).storedIn(stored));
     }
 
-    private static Optional<Step> interference(Situation s) {
-        TakeoverRecord record = s.record();
+    private static Optional<Step> interference(TakeoverState state) {
+        TakeoverRecord record = state.record();
         return InterferenceRule.find(
-                        record.sourceKind(), record.sourceName(), s.oldSets(), s.namespace(), record.gitOpsSuspended())
+                        record.sourceKind(), record.sourceName(), state.oldSets(), state.namespace(), record.gitOpsSuspended(), state.commands())
                 .stream()
                 .findFirst()
-                .or(() -> s.cluster()
+                .or(() -> state.cluster()
                         .filter(cluster -> !Preparation.isOurs(cluster, record))
-                        .map(cluster -> cluster + " does not have spec.takeover.clusterUUID: " + record.clusterUuid()
+                        .map(cluster -> Metadata.title(cluster) + " does not have spec.takeover.clusterUUID: " + record.clusterUuid()
                                 + ". If the takeover has created it, set this field again; otherwise delete it."))
                 .or(() -> record.nodes().stream()
-                        .flatMap(node -> scaledByOthers(s, node).stream())
+                        .flatMap(node -> scaledByOthers(state, node).stream())
                         .findFirst())
                 .map(Step.Blocked::new);
     }
 
-    private static Optional<String> scaledByOthers(Situation s, Node node) {
-        int size = s.record().nodesOf(node.pool()).size();
-        int before = s.replicas(Side.OLD, node);
-        int after = s.replicas(Side.NEW, node);
+    private static Optional<String> scaledByOthers(TakeoverState state, Node node) {
+        int size = state.record().nodesOf(node.pool()).size();
+        int before = state.replicas(Side.OLD, node);
+        int after = state.replicas(Side.NEW, node);
         Optional<Side> withoutVolume = Stream.of(Side.values())
                 .filter(side -> node.keepsVolume()
-                        && s.isWanted(side, node)
-                        && VolumeSteps.isReservedFor(s, side.other(), node))
+                        && state.isWanted(side, node)
+                        && VolumeSteps.isReservedFor(state, side.other(), node))
                 .findFirst();
         if (before + after <= size && withoutVolume.isEmpty()) {
             return Optional.empty();
@@ -75,20 +76,20 @@ public final class TakeoverPlan {
     }
 
     /** Waits until all nodes serve on the new side, and the cluster is as healthy as it was. */
-    private static Optional<Step> arrival(Situation s) {
-        Optional<Step> absent = s.order().stream()
-                .filter(node -> !s.runs(s.to(), node))
+    private static Optional<Step> arrival(TakeoverState state) {
+        Optional<Step> absent = state.order().stream()
+                .filter(node -> !state.runs(state.to(), node))
                 .findFirst()
-                .map(node -> PodWaits.of(s, s.to(), node));
-        return absent.or(() -> Leftovers.ofMove(s))
-                .or(() -> s.order().stream()
-                        .filter(node -> !s.isReady(s.to(), node))
+                .map(node -> PodWaits.of(state, state.to(), node));
+        return absent.or(() -> Leftovers.ofMove(state))
+                .or(() -> state.order().stream()
+                        .filter(node -> !state.isReady(state.to(), node))
                         .findFirst()
-                        .map(node -> PodWaits.of(s, s.to(), node)))
-                .or(() -> AddressSteps.allTo(s, s.to()))
-                .or(() -> s.facts()
-                        .filter(facts -> s.to() == Side.NEW
-                                && facts.health().compareTo(s.record().health()) > 0)
-                        .map(facts -> StopRule.waitForHealth(facts, s.record().health())));
+                        .map(node -> PodWaits.of(state, state.to(), node)))
+                .or(() -> AddressSteps.allTo(state, state.to()))
+                .or(() -> state.facts()
+                        .filter(facts -> state.to() == Side.NEW
+                                && facts.health().compareTo(state.record().health()) > 0)
+                        .map(facts -> StopRule.waitForHealth(facts, state.record().health())));
     }
 }

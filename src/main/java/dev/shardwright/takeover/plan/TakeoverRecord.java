@@ -1,13 +1,17 @@
 package dev.shardwright.takeover.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +44,7 @@ public record TakeoverRecord(
         List<String> seedHosts,
         Map<String, String> podLabels) {
     /**
-     * On the objects that the command creates: the name of the ElasticCluster. The copies of Secrets belong to the user,
+     * This label of the objects that the command creates has the name of the ElasticCluster. The copies of Secrets belong to the user,
      * and the operator would take a Secret with a label of its own prefix for one that it has made.
      */
     public static final String LABEL = "takeover." + Names.GROUP + "/cluster";
@@ -55,7 +59,7 @@ public record TakeoverRecord(
     }
 
     /** The names of a node on one side. */
-    public record Place(String statefulSet, int ordinal, String claim) {
+    public record NodeNames(String statefulSet, int ordinal, String claim) {
         public String pod() {
             return statefulSet + "-" + ordinal;
         }
@@ -66,8 +70,8 @@ public record TakeoverRecord(
      *
      * @param volume empty for a node without a volume, which has neither data nor a vote, and gets a new ID
      */
-    public record Node(String id, String pool, boolean master, boolean data, String volume, Place before, Place after) {
-        public Place on(Side side) {
+    public record Node(String id, String pool, boolean master, boolean data, String volume, NodeNames before, NodeNames after) {
+        public NodeNames on(Side side) {
             return side == Side.OLD ? before : after;
         }
 
@@ -80,19 +84,23 @@ public record TakeoverRecord(
      * A Service of the old nodes.
      *
      * @param namesPods whether old pods publish their names in this Service, and cannot start without them
-     * @param before its selector and its target ports
-     * @param after the same for the operator's pods
+     * @param before its selector and its target ports for the old pods
+     * @param after its selector and its target ports for the operator's pods
      */
     public record Address(String service, List<String> pools, boolean namesPods, Route before, Route after) {}
 
     /** @param targetPorts by the number of the Service's port */
-    public record Route(Map<String, String> selector, Map<String, JsonNode> targetPorts) {}
+    public record Route(Map<String, String> selector, Map<String, IntOrString> targetPorts) {}
 
     /** @param original its authorities before the takeover */
     public record TrustFile(DataKey key, String original) {}
 
     public String cluster() {
         return resource.at("/metadata/name").asText();
+    }
+
+    public ElasticCluster typedResource() {
+        return Kind.CLUSTER.read(resource);
     }
 
     public List<Node> nodesOf(String pool) {
@@ -103,34 +111,33 @@ public record TakeoverRecord(
         return TakeoverRecordBuilder.builder(this).phase(next).build();
     }
 
-    /** The name of its ConfigMap. */
+    /** Returns the name of its ConfigMap. */
     public static String name(String cluster) {
         return cluster + "-takeover";
     }
 
-    /** The name of the Secret with the old authorities for transport, which exists until the end. */
+    /** Returns the name of the Secret with the old authorities for transport, which exists until the end. */
     public static String oldAuthorities(String cluster) {
         return cluster + "-takeover-ca";
     }
 
-    /** The name of the Secret with the users and roles that the old owner has defined. */
+    /** Returns the name of the Secret with the users and roles that the old owner has defined. */
     public static String keptUsers(String cluster) {
         return cluster + "-kept-users";
     }
 
-    public static boolean isStoredIn(KubeObject configMap) {
-        return configMap.labels().containsKey(LABEL) && configMap.data(KEY).isPresent();
+    public static boolean isStoredIn(ConfigMap configMap) {
+        return Metadata.labels(configMap).containsKey(LABEL) && Data.text(configMap, KEY).isPresent();
     }
 
-    /** Empty if it cannot be read. */
-    public static Optional<TakeoverRecord> read(KubeObject configMap) {
-        return configMap
-                .data(KEY)
+    /** The result is empty if the record cannot be read. */
+    public static Optional<TakeoverRecord> read(ConfigMap configMap) {
+        return Data.text(configMap, KEY)
                 .flatMap(text -> Json.read(text, TakeoverRecord.class))
                 .filter(record -> record.phase() != null && record.resource() != null && record.nodes() != null);
     }
 
-    public KubeObject storedIn(KubeObject configMap) {
-        return configMap.withData(KEY, Json.of(this).toString());
+    public ConfigMap storedIn(ConfigMap configMap) {
+        return Data.with(configMap, KEY, Json.of(this).toString());
     }
 }

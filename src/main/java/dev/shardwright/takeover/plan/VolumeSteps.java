@@ -1,17 +1,26 @@
 package dev.shardwright.takeover.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.Storage;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Pods;
+import dev.shardwright.takeover.objects.Selectors;
+import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
-import java.util.List;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,83 +30,75 @@ import java.util.TreeMap;
  * a StatefulSet that is scaled up again would create an empty volume, on which nodes could form a second cluster.
  */
 final class VolumeSteps {
-    private static final String POLICY = "/spec/persistentVolumeReclaimPolicy";
-
-    /** On a claim: the version of the volume that has returned to it. The change makes Kubernetes bind it at once. */
+    /** This annotation of a claim has the version of the volume that has returned. Its change makes Kubernetes bind at once. */
     private static final String RETURNED = Names.GROUP + "/volume-returned";
 
     private VolumeSteps() {}
 
-    /** Comes before every other step. */
-    static Optional<Step> retain(Situation s) {
-        return s.record().nodes().stream()
+    /** Sets each volume to Retain. This comes before every other step. */
+    static Optional<Step> retain(TakeoverState state) {
+        return state.record().nodes().stream()
                 .filter(Node::keepsVolume)
-                .flatMap(node -> retain(s, node).stream())
+                .flatMap(node -> retain(state, node).stream())
                 .findFirst();
     }
 
-    private static Optional<Step> retain(Situation s, Node node) {
-        Optional<KubeObject> volume = s.volume(node).filter(found -> !found.isDeleting());
-        if (volume.isEmpty() || !(isReservedFor(s, Side.OLD, node) || isReservedFor(s, Side.NEW, node))) {
+    private static Optional<Step> retain(TakeoverState state, Node node) {
+        Optional<PersistentVolume> volume = state.volume(node).filter(found -> !found.isMarkedForDeletion());
+        if (volume.isEmpty() || !(isReservedFor(state, Side.OLD, node) || isReservedFor(state, Side.NEW, node))) {
             return Optional.of(
                     new Step.Blocked("PersistentVolume " + node.volume() + " is deleted, or its claimRef names neither "
                             + node.before().claim() + " nor " + node.after().claim()
                             + ". Restore it with this name and one of these claims."));
         }
-        return volume.filter(found -> !found.text(POLICY).equals("Retain"))
-                .map(found -> new Step.Write(
-                        "Set the reclaim policy of " + found + " to Retain",
-                        found.with(json -> json.withObject("/spec").put("persistentVolumeReclaimPolicy", "Retain"))));
+        if (Volumes.isRetained(volume.get())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Step.Write(
+                "Set the reclaim policy of " + Metadata.title(volume.get()) + " to Retain",
+                Edits.copy(volume.get(), copy -> copy.getSpec().setPersistentVolumeReclaimPolicy(Volumes.RETAIN))));
     }
 
-    static boolean isReservedFor(Situation s, Side side, Node node) {
-        return s.volume(node)
-                .filter(volume -> volume.text("/spec/claimRef/namespace")
-                                .equals(s.namespace().name())
-                        && volume.text("/spec/claimRef/name")
-                                .equals(node.on(side).claim()))
+    static boolean isReservedFor(TakeoverState state, Side side, Node node) {
+        return state.volume(node)
+                .filter(volume -> Volumes.isReservedFor(volume, state.namespace().name(), node.on(side).claim()))
                 .isPresent();
     }
 
-    /** Empty if the node can start at the destination. */
-    static Optional<Step> move(Situation s, Node node) {
-        if (!s.isStopped(s.from(), node)) {
-            return Optional.of(new Step.Wait("the pod " + node.on(s.from()).pod() + " to stop"));
+    /** There is no step if the node can start at the destination. */
+    static Optional<Step> move(TakeoverState state, Node node) {
+        if (!state.isStopped(state.from(), node)) {
+            return Optional.of(new Step.Wait("the pod " + node.on(state.from()).pod() + " to stop"));
         }
-        String name = node.on(s.to()).claim();
-        Optional<KubeObject> claim = s.claim(s.to(), node);
+        String name = node.on(state.to()).claim();
+        Optional<PersistentVolumeClaim> claim = state.claim(state.to(), node);
         if (!node.keepsVolume()) {
-            return s.to() == Side.OLD || claim.isPresent()
+            return state.to() == Side.OLD || claim.isPresent()
                     ? Optional.empty()
-                    : Optional.of(new Step.Write("Create the empty claim " + name, emptyClaim(s, node)));
+                    : Optional.of(new Step.Write("Create the empty claim " + name, emptyClaim(state, node)));
         }
-        if (claim.filter(found ->
-                        found.isDeleting() || !found.text("/spec/volumeName").equals(node.volume()))
-                .isPresent()) {
-            return Optional.of(new Step.Blocked(claim.get() + " is being deleted, or is not for PersistentVolume "
-                    + node.volume() + ". If its volume has no data that you need, delete this claim."));
+        if (claim.isPresent()
+                && (claim.get().isMarkedForDeletion() || !Volumes.volumeName(claim.get()).equals(node.volume()))) {
+            return Optional.of(new Step.Blocked(Metadata.title(claim.get())
+                    + " is being deleted, or is not for PersistentVolume " + node.volume()
+                    + ". If its volume has no data that you need, delete this claim."));
         }
-        KubeObject volume = s.volume(node).orElseThrow();
-        String uid = volume.text("/spec/claimRef/uid");
-        if (!isReservedFor(s, s.to(), node) || needsOtherUid(volume, claim)) {
-            return Optional.of(user(s, node.on(s.from()).claim())
-                    .<Step>map(pod -> new Step.Blocked(
-                            pod + " uses the claim " + node.on(s.from()).claim() + ". Delete this pod."))
-                    .orElse(new Step.Write(
-                            "Reserve " + volume + " for the claim " + name, reserve(s, volume, name, claim))));
+        PersistentVolume volume = state.volume(node).orElseThrow();
+        if (!isReservedFor(state, state.to(), node) || needsOtherUid(volume, claim)) {
+            return Optional.of(reserve(state, node, volume));
         }
         if (claim.isEmpty()) {
-            return Optional.of(
-                    new Step.Write("Create the claim " + name + " for " + volume, claimFor(s, node, volume)));
+            return Optional.of(new Step.Write(
+                    "Create the claim " + name + " for " + Metadata.title(volume), claimFor(state, node, volume)));
         }
-        String phase = claim.get().text("/status/phase");
-        String version = volume.text("/metadata/resourceVersion");
-        if (phase.equals("Lost") && !version.equals(claim.get().annotations().get(RETURNED))) {
+        String phase = Volumes.phase(claim.get());
+        String version = Metadata.version(volume);
+        if (phase.equals("Lost") && !version.equals(Metadata.annotations(claim.get()).get(RETURNED))) {
             return Optional.of(new Step.Write(
                     "Let Kubernetes bind the claim " + name + " again",
-                    claim.get().withAnnotation(RETURNED, version)));
+                    Edits.withAnnotation(claim.get(), RETURNED, version)));
         }
-        return phase.equals("Bound") && !uid.isEmpty()
+        return phase.equals("Bound") && !Volumes.claimUid(volume).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Step.Wait("the claim " + name + " to be bound"));
     }
@@ -106,81 +107,92 @@ final class VolumeSteps {
      * A new claim binds without a UID in the claimRef, but a lost one does not. A claim that was not listed may have been
      * created since, so only the phase of the volume shows that it is gone.
      */
-    private static boolean needsOtherUid(KubeObject volume, Optional<KubeObject> claim) {
-        String uid = volume.text("/spec/claimRef/uid");
-        return claim.map(found -> uid.isEmpty() ? found.text("/status/phase").equals("Lost") : !uid.equals(found.uid()))
-                .orElse(!uid.isEmpty() && volume.text("/status/phase").equals("Released"));
+    private static boolean needsOtherUid(PersistentVolume volume, Optional<PersistentVolumeClaim> claim) {
+        String uid = Volumes.claimUid(volume);
+        if (claim.isEmpty()) {
+            return !uid.isEmpty() && Volumes.phase(volume).equals("Released");
+        }
+        return uid.isEmpty() ? Volumes.phase(claim.get()).equals("Lost") : !uid.equals(Metadata.uid(claim.get()));
     }
 
-    /** The rule for deleting a claim: its volume is kept and belongs to the other claim, and no pod uses it. */
-    static boolean mayDeleteNewClaim(Situation s, Node node) {
-        return s.volume(node)
-                        .filter(volume -> volume.text(POLICY).equals("Retain"))
+    /** A claim may be deleted if its volume is kept and belongs to the other claim, and no pod uses it. */
+    static boolean mayDeleteNewClaim(TakeoverState state, Node node) {
+        return state.volume(node).filter(Volumes::isRetained).isPresent()
+                && isReservedFor(state, Side.OLD, node)
+                && state.claim(Side.NEW, node)
+                        .filter(claim -> Volumes.volumeName(claim).equals(node.volume()))
                         .isPresent()
-                && isReservedFor(s, Side.OLD, node)
-                && s.claim(Side.NEW, node)
-                        .filter(claim -> claim.text("/spec/volumeName").equals(node.volume()))
-                        .isPresent()
-                && user(s, node.after().claim()).isEmpty();
+                && user(state, node.after().claim()).isEmpty();
     }
 
-    private static Optional<KubeObject> user(Situation s, String claim) {
-        return s.namespace().all(Kind.POD).stream()
-                .filter(pod -> !Set.of("Succeeded", "Failed").contains(pod.text("/status/phase")))
-                .filter(pod ->
-                        pod.at("/spec/volumes").findValuesAsText("claimName").contains(claim))
+    private static Optional<Pod> user(TakeoverState state, String claim) {
+        return state.namespace().all(Kind.POD).stream()
+                .filter(pod -> !Pods.hasEnded(pod) && Pods.claims(pod.getSpec()).contains(claim))
                 .findFirst();
     }
 
-    private static KubeObject reserve(Situation s, KubeObject volume, String name, Optional<KubeObject> claim) {
-        return volume.with(json -> {
-            ObjectNode reference = json.withObject("/spec")
-                    .putObject("claimRef")
-                    .put("apiVersion", "v1")
-                    .put("kind", Kind.CLAIM.toString())
-                    .put("namespace", s.namespace().name())
-                    .put("name", name);
-            claim.ifPresent(existing -> reference.put("uid", existing.uid()));
-        });
+    private static Step reserve(TakeoverState state, Node node, PersistentVolume volume) {
+        String left = node.on(state.from()).claim();
+        Optional<Pod> user = user(state, left);
+        if (user.isPresent()) {
+            return new Step.Blocked(Metadata.title(user.get()) + " uses the claim " + left + ". Delete this pod.");
+        }
+        ObjectReference reference = new ObjectReferenceBuilder()
+                .withApiVersion(Kind.CLAIM.apiVersion())
+                .withKind(Kind.CLAIM.toString())
+                .withNamespace(state.namespace().name())
+                .withName(node.on(state.to()).claim())
+                .withUid(state.claim(state.to(), node).map(Metadata::uid).orElse(null))
+                .build();
+        return new Step.Write(
+                "Reserve " + Metadata.title(volume) + " for the claim " + reference.getName(),
+                Edits.copy(volume, copy -> copy.getSpec().setClaimRef(reference)));
     }
 
-    private static KubeObject claimFor(Situation s, Node node, KubeObject volume) {
-        Map<String, String> labels = s.to() == Side.NEW
-                ? labels(s, node)
-                : s.statefulSet(Side.OLD, node)
-                        .map(set -> Json.texts(set.at("/spec/selector/matchLabels")))
-                        .orElse(Map.of());
-        JsonNode size = s.claim(s.from(), node)
-                .map(old -> old.at("/spec/resources/requests/storage"))
-                .orElse(volume.at("/spec/capacity/storage"));
-        return KubeObject.of(Kind.CLAIM, node.on(s.to()).claim(), labels).with(json -> {
-            ObjectNode spec = json.putObject("spec")
-                    .put("volumeName", volume.name())
-                    .put("storageClassName", volume.text("/spec/storageClassName"));
-            spec.withObject("/resources/requests").set("storage", size);
-            for (String field : List.of("accessModes", "volumeMode", "volumeAttributesClassName")) {
-                volume.at("/spec").optional(field).ifPresent(value -> spec.set(field, value));
-            }
-        });
+    private static PersistentVolumeClaim claimFor(TakeoverState state, Node node, PersistentVolume volume) {
+        Map<String, String> labels = state.to() == Side.NEW
+                ? labels(state, node)
+                : state.statefulSet(Side.OLD, node).map(Selectors::of).orElse(Map.of());
+        PersistentVolumeSpec spec = volume.getSpec();
+        Quantity size = state.claim(state.from(), node).map(Volumes::size).orElse(spec.getCapacity().get(Volumes.STORAGE));
+        return claim(node.on(state.to()).claim(), labels, size)
+                .editSpec()
+                .withVolumeName(Metadata.name(volume))
+                // Without an empty name, Kubernetes would give the claim the default class.
+                .withStorageClassName(Objects.requireNonNullElse(spec.getStorageClassName(), ""))
+                .withAccessModes(spec.getAccessModes())
+                .withVolumeMode(spec.getVolumeMode())
+                .withVolumeAttributesClassName(spec.getVolumeAttributesClassName())
+                .endSpec()
+                .build();
     }
 
-    private static KubeObject emptyClaim(Situation s, Node node) {
-        JsonNode storage = Json.entry(s.record().resource().at("/spec/nodePools"), "name", node.pool())
-                .path("storage");
-        return KubeObject.of(Kind.CLAIM, node.after().claim(), labels(s, node)).with(json -> {
-            ObjectNode spec = json.putObject("spec");
-            spec.putArray("accessModes").add("ReadWriteOnce");
-            spec.withObject("/resources/requests").set("storage", storage.path("size"));
-            storage.optional("storageClassName").ifPresent(value -> spec.set("storageClassName", value));
-        });
+    private static PersistentVolumeClaim emptyClaim(TakeoverState state, Node node) {
+        Storage storage = state.record().typedResource().getSpec().pool(node.pool()).orElseThrow().storage();
+        return claim(node.after().claim(), labels(state, node), new Quantity(storage.size()))
+                .editSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withStorageClassName(storage.storageClassName())
+                .endSpec()
+                .build();
     }
 
-    private static Map<String, String> labels(Situation s, Node node) {
-        Map<String, String> labels = new TreeMap<>(Labels.ofClaim(s.record().cluster()));
-        labels.put(TakeoverRecord.LABEL, s.record().cluster());
+    private static PersistentVolumeClaimBuilder claim(String name, Map<String, String> labels, Quantity size) {
+        return new PersistentVolumeClaimBuilder()
+                .withMetadata(Metadata.of(name, labels))
+                .withNewSpec()
+                .withNewResources()
+                .addToRequests(Volumes.STORAGE, size)
+                .endResources()
+                .endSpec();
+    }
+
+    private static Map<String, String> labels(TakeoverState state, Node node) {
+        Map<String, String> labels = new TreeMap<>(Labels.ofClaim(state.record().cluster()));
+        labels.put(TakeoverRecord.LABEL, state.record().cluster());
         labels.put(Labels.POOL, node.pool());
-        labels.put(Labels.CLUSTER_UUID, Labels.uuidAsLabel(s.record().clusterUuid()));
-        s.cluster().ifPresent(cluster -> labels.put(Labels.RESOURCE_UID, cluster.uid()));
+        labels.put(Labels.CLUSTER_UUID, Labels.uuidAsLabel(state.record().clusterUuid()));
+        state.cluster().ifPresent(cluster -> labels.put(Labels.RESOURCE_UID, Metadata.uid(cluster)));
         if (node.master()) {
             labels.put(Labels.MASTER_ELIGIBLE, "true");
         }

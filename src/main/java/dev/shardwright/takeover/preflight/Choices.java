@@ -2,7 +2,6 @@ package dev.shardwright.takeover.preflight;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.objects.DataKey;
-import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.source.NodeSet;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public record Choices(
 
     public Optional<String> password(NodeSet set) {
         return passwordSecret.isPresent()
-                ? new DataKey(Kind.SECRET, passwordSecret.get(), "password").text(set.namespace())
+                ? DataKey.ofSecret(passwordSecret.get(), "password").text(set.namespace())
                 : set.security().password();
     }
 }

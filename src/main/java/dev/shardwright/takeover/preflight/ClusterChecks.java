@@ -10,10 +10,9 @@ import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.plan.Leftovers;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,8 +34,8 @@ final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    static void check(Survey survey, Findings findings) {
-        if (survey.facts() instanceof Reply.Failure<ClusterFacts>(var problem, var message)) {
+    static void check(SourceFacts facts, Findings findings) {
+        if (facts.cluster() instanceof Reply.Failure<ClusterFacts>(var problem, var message)) {
             findings.obstacle("Elasticsearch gives no usable answer, so its state is not checked. " + message
                     + switch (problem) {
                         case UNAUTHORIZED ->
@@ -47,38 +46,39 @@ final class ClusterChecks {
                     });
             return;
         }
-        ClusterFacts facts = survey.facts().asOptional().orElseThrow();
-        members(survey, facts, findings);
-        health(survey, facts, findings);
-        unfinishedChanges(survey, facts, findings);
-        snapshot(survey, findings);
-        switch (survey.inventory()) {
+        ClusterFacts cluster = facts.cluster().asOptional().orElseThrow();
+        members(facts, cluster, findings);
+        health(facts, cluster, findings);
+        unfinishedChanges(facts, cluster, findings);
+        snapshot(facts, findings);
+        switch (facts.inventory()) {
             case Reply.Failure<ClusterInventory> failure ->
                 findings.obstacle("Versions, plugins and indices cannot be read. " + failure.message());
-            case Reply.Answer<ClusterInventory>(var inventory) -> settings(survey, facts, inventory, findings);
+            case Reply.Answer<ClusterInventory>(var inventory) -> settings(facts, cluster, inventory, findings);
         }
     }
 
-    private static void members(Survey survey, ClusterFacts facts, Findings findings) {
-        List<String> absent = survey.pods().stream()
-                .filter(pod -> facts.member(pod).isEmpty())
+    private static void members(SourceFacts facts, ClusterFacts cluster, Findings findings) {
+        List<String> absent = facts.pods().stream()
+                .filter(pod -> cluster.member(pod).isEmpty())
                 .toList();
         if (!absent.isEmpty()) {
             findings.obstacle("The cluster has no node with the name of the pods " + ShortList.of(absent)
                     + ". Let them join first.");
         }
-        List<String> foreign = facts.view().nodes().stream()
+        List<String> foreign = cluster.view().nodes().stream()
                 .map(ClusterView.Member::name)
-                .filter(name -> !survey.pods().contains(name))
+                .filter(name -> !facts.pods().contains(name))
                 .toList();
         if (!foreign.isEmpty()) {
             findings.obstacle("The nodes " + ShortList.of(foreign)
                     + " are not pods of this source, and cannot move with it. Remove them from the cluster first.");
         }
-        for (NodeSet set : survey.source().sets()) {
-            KubeObject object = set.statefulSet();
-            if (object.at("/status/updatedReplicas").asInt() < set.replicas()
-                    || object.at("/spec/ordinals/start").asInt() != 0) {
+        for (NodeSet set : facts.source().sets()) {
+            StatefulSet object = set.statefulSet();
+            Integer updated = object.getStatus() == null ? null : object.getStatus().getUpdatedReplicas();
+            Integer first = object.getSpec().getOrdinals() == null ? null : object.getSpec().getOrdinals().getStart();
+            if (updated == null || updated < set.replicas() || (first != null && first != 0)) {
                 findings.obstacle(
                         set
                                 + " has pods that do not match its template, or do not begin at 0. Let the old owner finish its change.");
@@ -86,70 +86,70 @@ final class ClusterChecks {
         }
     }
 
-    private static void health(Survey survey, ClusterFacts facts, Findings findings) {
-        ClusterHealth.Status worst = survey.isRolling() ? ClusterHealth.Status.GREEN : ClusterHealth.Status.YELLOW;
-        if (facts.health().compareTo(worst) > 0) {
-            findings.obstacle("The health is " + facts.health().name().toLowerCase(Locale.ROOT)
+    private static void health(SourceFacts facts, ClusterFacts cluster, Findings findings) {
+        ClusterHealth.Status worst = facts.isRolling() ? ClusterHealth.Status.GREEN : ClusterHealth.Status.YELLOW;
+        if (cluster.health().compareTo(worst) > 0) {
+            findings.obstacle("The health is " + cluster.health().name().toLowerCase(Locale.ROOT)
                     + ". GET _cluster/allocation/explain says why. Repair that first.");
         }
-        if (!survey.isRolling()) {
+        if (!facts.isRolling()) {
             return;
         }
-        Set<String> single = survey.pods().stream()
-                .flatMap(pod -> facts.onlyCopiesOn(pod).stream())
+        Set<String> single = facts.pods().stream()
+                .flatMap(pod -> cluster.onlyCopiesOn(pod).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!single.isEmpty()) {
             findings.obstacle("The indices " + ShortList.of(single)
                     + " have shards with one copy, which are not available while their node moves."
                     + " Give them a replica, or use --full-stop.");
         }
-        if (facts.view().votingConfigNodeIds().size() < MASTERS_FOR_ROLLING) {
+        if (cluster.view().votingConfigNodeIds().size() < MASTERS_FOR_ROLLING) {
             findings.obstacle(
                     "Fewer than three master nodes vote, so the cluster is not available while one moves. Add master nodes, or use --full-stop.");
         }
-        if (facts.shutdowns() instanceof Shutdowns.Unsupported) {
+        if (cluster.shutdowns() instanceof Shutdowns.Unsupported) {
             findings.obstacle(
                     "This Elasticsearch has no node shutdown API, so it would copy the shards of a moving node. Use --full-stop.");
         }
     }
 
-    private static void unfinishedChanges(Survey survey, ClusterFacts facts, Findings findings) {
+    private static void unfinishedChanges(SourceFacts facts, ClusterFacts cluster, Findings findings) {
         String advice = ". Let the old owner finish its change, or remove that with ";
-        for (ClusterView.Member member : facts.view().nodes()) {
-            if (facts.registrations().stream()
+        for (ClusterView.Member member : cluster.view().nodes()) {
+            if (cluster.registrations().stream()
                     .anyMatch(entry -> entry.nodeId().equals(member.id()) && !Leftovers.isRemovable(entry))) {
                 findings.obstacle(member.name() + " is registered to shut down" + advice + "DELETE _nodes/"
                         + member.id() + "/shutdown.");
             }
-            if (facts.view().votingExclusions().stream()
+            if (cluster.view().votingExclusions().stream()
                     .anyMatch(excluded -> excluded.nodeId().equals(member.id()))) {
                 findings.obstacle(member.name() + " is excluded from voting" + advice
                         + "DELETE _cluster/voting_config_exclusions?wait_for_removal=false.");
             }
         }
-        if (!facts.settings().getOrDefault(Leftovers.ALLOCATION, "all").equals("all")) {
+        if (!cluster.settings().getOrDefault(Leftovers.ALLOCATION, "all").equals("all")) {
             findings.obstacle(Leftovers.ALLOCATION + " is not all" + advice + "PUT _cluster/settings.");
         }
-        if (Leftovers.namesAny(facts.settings().getOrDefault(Leftovers.EXCLUDED_NAMES, ""), survey.pods())) {
+        if (Leftovers.namesAny(cluster.settings().getOrDefault(Leftovers.EXCLUDED_NAMES, ""), facts.pods())) {
             findings.obstacle(
                     Leftovers.EXCLUDED_NAMES + " moves shards away from a node" + advice + "PUT _cluster/settings.");
         }
     }
 
-    private static void snapshot(Survey survey, Findings findings) {
-        Optional<Instant> newest = survey.newestSnapshot().asOptional().flatMap(time -> time);
-        if (!survey.choices().withoutSnapshot()
-                && newest.filter(time -> time.plus(RECENT).isAfter(survey.now()))
+    private static void snapshot(SourceFacts facts, Findings findings) {
+        Optional<Instant> newest = facts.newestSnapshot().asOptional().flatMap(time -> time);
+        if (!facts.choices().withoutSnapshot()
+                && newest.filter(time -> time.plus(RECENT).isAfter(facts.now()))
                         .isEmpty()) {
             findings.obstacle("No successful snapshot of the last 24 hours is known"
-                    + (survey.newestSnapshot() instanceof Reply.Failure<?> failure ? ": " + failure.message() : ".")
+                    + (facts.newestSnapshot() instanceof Reply.Failure<?> failure ? ": " + failure.message() : ".")
                     + " Take one, or add --without-snapshot.");
         }
     }
 
-    private static void settings(Survey survey, ClusterFacts facts, ClusterInventory inventory, Findings findings) {
+    private static void settings(SourceFacts facts, ClusterFacts cluster, ClusterInventory inventory, Findings findings) {
         List<String> pinned = Stream.concat(
-                        Stream.of("the cluster settings").filter(any -> pins(facts.settings())),
+                        Stream.of("the cluster settings").filter(any -> pins(cluster.settings())),
                         inventory.indices().stream()
                                 .filter(index -> pins(index.allocation()))
                                 .map(IndexInfo::name))
@@ -160,7 +160,7 @@ final class ClusterChecks {
                     + " Use node attributes, or remove the filters.");
         }
         List<String> lost = inventory.transientSettings().stream()
-                .filter(key -> !survey.isRolling()
+                .filter(key -> !facts.isRolling()
                         && !Set.of(Leftovers.ALLOCATION, Leftovers.EXCLUDED_NAMES)
                                 .contains(key))
                 .toList();
@@ -168,8 +168,8 @@ final class ClusterChecks {
             findings.change("A full stop removes the transient settings " + ShortList.of(lost)
                     + ". Make them persistent to keep them.");
         }
-        if (new DataKey(Kind.SECRET, survey.source().name() + "-es-file-settings", "settings.json")
-                .text(survey.namespace()).flatMap(Json::readYaml).stream()
+        if (DataKey.ofSecret(facts.source().name() + "-es-file-settings", "settings.json")
+                .text(facts.namespace()).flatMap(Json::readYaml).stream()
                         .flatMap(file -> file.path("state").valueStream())
                         .anyMatch(section ->
                                 section.valueStream().anyMatch(value -> value.isValueNode() || !value.isEmpty()))) {

@@ -6,8 +6,9 @@ import dev.shardwright.convert.PoolSource;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +22,16 @@ import java.util.stream.Stream;
  * @param pools the old StatefulSet of each pool that has nodes
  */
 record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
-    static Optional<Draft> of(Survey survey, Findings findings) {
-        Optional<ObjectNode> given = survey.choices().resource();
-        Optional<ObjectNode> found = given.or(() -> survey.conversion().resources().stream()
+    static Optional<Draft> of(SourceFacts facts, Findings findings) {
+        Optional<ObjectNode> given = facts.choices().resource();
+        Optional<ObjectNode> found = given.or(() -> facts.conversion().resources().stream()
                 .filter(resource -> resource.path("kind").asText().equals(Kind.CLUSTER.toString()))
                 .findFirst());
         if (given.isEmpty()) {
-            survey.conversion().warnings().forEach(warning -> findings.change(warning.toString()));
+            facts.conversion().warnings().forEach(warning -> findings.change(warning.toString()));
         }
         if (found.isEmpty()) {
-            findings.obstacle("No ElasticCluster can be derived from " + survey.source()
+            findings.obstacle("No ElasticCluster can be derived from " + facts.source()
                     + ". Write one, and name it with --file.");
             return Optional.empty();
         }
@@ -38,20 +39,20 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
         resource.remove("status");
         resource.withObject("/metadata")
                 .retain("name", "labels", "annotations")
-                .put("namespace", survey.namespace().name());
-        survey.facts()
+                .put("namespace", facts.namespace().name());
+        facts.cluster()
                 .asOptional()
-                .map(facts -> facts.view().clusterName())
+                .map(cluster -> cluster.view().clusterName())
                 .filter(name -> !name.equals(resource.at("/metadata/name").asText()))
                 .ifPresent(name -> resource.withObject("/spec").putIfAbsent("clusterName", Json.of(name)));
 
         Draft draft = new Draft(resource, new LinkedHashMap<>());
-        for (NodeSet set : survey.source().sets()) {
-            draft.poolOf(set, survey)
+        for (NodeSet set : facts.source().sets()) {
+            draft.poolOf(set, facts)
                     .ifPresentOrElse(
                             pool -> draft.pools()
                                     .put(
-                                            given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, survey),
+                                            given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, facts),
                                             set),
                             () -> findings.obstacle(
                                     "spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
@@ -63,12 +64,12 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
         return resource.at("/metadata/name").asText();
     }
 
-    private Optional<JsonNode> poolOf(NodeSet set, Survey survey) {
+    private Optional<JsonNode> poolOf(NodeSet set, SourceFacts facts) {
         List<JsonNode> all = resource.at("/spec/nodePools")
                 .valueStream()
                 .filter(JsonNode::isObject)
                 .toList();
-        List<String> names = survey.conversion().pools().stream()
+        List<String> names = facts.conversion().pools().stream()
                 .filter(pool -> pool.statefulSet().equals(set.name()))
                 .map(PoolSource::pool)
                 .toList();
@@ -79,9 +80,9 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
     }
 
     /** Gives a converted pool the size of its claims, which may have been expanded. Returns its name. */
-    private String fit(ObjectNode pool, NodeSet set, Survey survey) {
-        for (KubeObject claim : survey.claims(set)) {
-            String size = claim.text("/spec/resources/requests/storage");
+    private String fit(ObjectNode pool, NodeSet set, SourceFacts facts) {
+        for (PersistentVolumeClaim claim : facts.claims(set)) {
+            String size = Volumes.size(claim).toString();
             if (Quantities.isMore(size, pool.at("/storage/size").asText())) {
                 pool.withObject("/storage").put("size", size);
             }

@@ -1,9 +1,11 @@
 package dev.shardwright.takeover.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,27 +17,27 @@ final class EckChecks {
 
     private EckChecks() {}
 
-    static void check(Survey survey, Findings findings) {
-        survey.namespace()
-                .get(Kind.ECK, survey.source().name())
-                .filter(any -> survey.source().kind() == SourceKind.ECK)
+    static void check(SourceFacts facts, Findings findings) {
+        facts.namespace()
+                .get(Kind.ECK, facts.source().name())
+                .filter(any -> facts.source().kind() == SourceKind.ECK)
                 .map(EckChecks::awaitedAnnotations)
                 .filter(keys -> !keys.isEmpty())
                 .ifPresent(keys -> findings.change("An old pod that starts again, as in a rollback, waits in its init"
                         + " container for annotations that only ECK sets. Give each such pod the values of these labels"
-                        + " of its host: kubectl -n " + survey.namespace().name() + " annotate pod POD "
+                        + " of its host: kubectl -n " + facts.namespace().name() + " annotate pod POD "
                         + keys.stream().map(key -> key + "=VALUE").collect(Collectors.joining(" "))));
     }
 
-    private static List<String> awaitedAnnotations(KubeObject resource) {
-        Stream<String> ofZones = resource.at("/spec/nodeSets")
+    private static List<String> awaitedAnnotations(GenericKubernetesResource resource) {
+        Stream<String> ofZones = Json.of(resource).at("/spec/nodeSets")
                 .valueStream()
                 .map(set -> set.path("zoneAwareness"))
                 .filter(JsonNode::isObject)
                 .map(zones -> zones.path("topologyKey").asText(""))
                 .map(key -> key.isEmpty() ? ZONE : key);
         Stream<String> listed = Stream.of(
-                resource.annotations().getOrDefault(LABELS_OF_HOST, "").split(","));
+                Metadata.annotations(resource).getOrDefault(LABELS_OF_HOST, "").split(","));
         return Stream.concat(listed, ofZones)
                 .map(String::strip)
                 .filter(key -> !key.isEmpty())

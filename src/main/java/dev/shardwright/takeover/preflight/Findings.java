@@ -10,12 +10,12 @@ public final class Findings {
     private final Set<String> changes = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    /** The takeover does not begin. */
+    /** Adds a reason why the takeover does not begin. */
     public void obstacle(String text) {
         obstacles.add(text);
     }
 
-    /** Something is different afterwards, and the user must accept that. */
+    /** Adds something that is different afterwards, and that the user must accept. */
     void change(String text) {
         changes.add(text);
     }

@@ -6,13 +6,19 @@ import dev.shardwright.certificates.CertificateInfo;
 import dev.shardwright.certificates.SuppliedCertificate;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.RealmFiles;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.source.NodeSecurity;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,7 +42,7 @@ final class KeptCredentials {
             "apm_system", List.of("apm_system"),
             "remote_monitoring_user", List.of("remote_monitoring_collector", "remote_monitoring_agent"));
 
-    private static final Map<String, Kind> REFERENCES = Map.of(
+    private static final Map<String, Kind<?>> REFERENCES = Map.of(
             "secret",
             Kind.SECRET,
             "secretRef",
@@ -52,23 +58,23 @@ final class KeptCredentials {
 
     private static final String KEPT = "-kept-";
 
-    private final Survey survey;
+    private final SourceFacts facts;
     private final ObjectNode spec;
     private final String cluster;
     private final Findings findings;
     private final NodeSecurity security;
-    private final Map<String, KubeObject> copies = new LinkedHashMap<>();
+    private final Map<String, HasMetadata> copies = new LinkedHashMap<>();
 
-    KeptCredentials(Survey survey, ObjectNode resource, Findings findings) {
-        this.survey = survey;
+    KeptCredentials(SourceFacts facts, ObjectNode resource, Findings findings) {
+        this.facts = facts;
         this.spec = resource.withObject("/spec");
         this.cluster = resource.at("/metadata/name").asText();
         this.findings = findings;
-        this.security = survey.front().security();
+        this.security = facts.front().security();
     }
 
     /** Lets the resource name the copies, and returns them. */
-    List<KubeObject> addToResource() {
+    List<HasMetadata> addToResource() {
         if (security.isEnabled()) {
             password();
             certificate();
@@ -83,27 +89,26 @@ final class KeptCredentials {
             addServiceNames();
         }
         copyReferenced(spec, "");
-        if (survey.isRolling()) {
-            add(secret(TakeoverRecord.oldAuthorities(cluster))
-                    .withData("ca.crt", TransportChecks.oldAuthorities(survey)));
+        if (facts.isRolling()) {
+            add(secret(TakeoverRecord.oldAuthorities(cluster), Map.of("ca.crt", TransportChecks.oldAuthorities(facts))));
         }
         return List.copyOf(copies.values());
     }
 
     private void password() {
-        survey.choices()
-                .password(survey.front())
+        facts.choices()
+                .password(facts.front())
                 .map(text -> text.replaceFirst("[\r\n]+$", ""))
                 .ifPresent(password -> {
                     boolean named = own(spec.at("/auth/elasticUser"))
-                            .flatMap(secret -> secret.data("password"))
+                            .flatMap(secret -> Data.text(secret, "password"))
                             .filter(password::equals)
                             .isPresent();
                     if (!named) {
                         spec.withObject("/auth/elasticUser")
                                 .put(
                                         "secretName",
-                                        add(secret(cluster + "-kept-elastic").withData("password", password)));
+                                        add(secret(cluster + "-kept-elastic", Map.of("password", password))));
                     }
                 });
     }
@@ -111,16 +116,16 @@ final class KeptCredentials {
     private void certificate() {
         Optional<String> certificate =
                 security.httpCertificate().filter(any -> security.httpKey().isPresent());
-        Optional<KubeObject> own = own(spec.at("/http/tls"));
+        Optional<Secret> own = own(spec.at("/http/tls"));
         if (!security.hasHttpTls()) {
             spec.withObject("/http").putObject("tls").put("disabled", true);
         } else if (spec.at("/http/tls/disabled").asBoolean()) {
             findings.obstacle(
                     "spec.http.tls.disabled: clients use https now. Remove the field, and set it after the takeover.");
         } else if (own.isPresent()) {
-            if (!own.get().data("tls.crt").equals(certificate)) {
+            if (!Data.text(own.get(), "tls.crt").equals(certificate)) {
                 findings.change(
-                        "The new nodes have the certificate in " + own.get() + ". Check that all clients trust it.");
+                        "The new nodes have the certificate in " + Metadata.title(own.get()) + ". Check that all clients trust it.");
             }
         } else if (certificate.isEmpty()) {
             spec.withObject("/http/tls").remove("secretName");
@@ -135,17 +140,14 @@ final class KeptCredentials {
     }
 
     private void keepCertificate(String certificate) {
-        KubeObject copy = secret(cluster + "-kept-http-certs")
-                .withData("tls.crt", certificate)
-                .withData("tls.key", security.httpKey().orElseThrow());
-        String name = add(security.httpAuthority()
-                .map(authority -> copy.withData("ca.crt", authority))
-                .orElse(copy));
+        Map<String, String> files = new TreeMap<>(Map.of("tls.crt", certificate, "tls.key", security.httpKey().orElseThrow()));
+        security.httpAuthority().ifPresent(authority -> files.put("ca.crt", authority));
+        String name = add(secret(cluster + "-kept-http-certs", files));
         spec.withObject("/http/tls").put("secretName", name).remove("subjectAltNames");
         SuppliedCertificate.of(Optional.of(certificate), security.httpKey(), security.httpAuthority())
-                .problem(survey.now())
+                .problem(facts.now())
                 .ifPresent(defect ->
-                        findings.obstacle("The certificate for HTTP of " + survey.front() + " cannot be kept: "
+                        findings.obstacle("The certificate for HTTP of " + facts.front() + " cannot be kept: "
                                 + defect.message() + ". Renew it, or name another one in spec.http.tls.secretName."));
         CertificateInfo.parse(certificate)
                 .ifPresent(info -> findings.note("Clients get the same certificate, from Secret " + name
@@ -161,10 +163,10 @@ final class KeptCredentials {
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList());
-        for (KubeObject service : survey.source().services(survey.namespace())) {
-            String inNamespace = service.name() + "." + survey.namespace().name();
+        for (Service service : facts.source().services(facts.namespace())) {
+            String inNamespace = Metadata.name(service) + "." + facts.namespace().name();
             names.addAll(
-                    List.of(service.name(), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
+                    List.of(Metadata.name(service), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
         }
         spec.withObject("/http/tls").set("subjectAltNames", Json.of(names));
     }
@@ -173,15 +175,15 @@ final class KeptCredentials {
         StringBuilder users = new StringBuilder(security.realmFile(RealmFiles.USERS)).append('\n');
         StringBuilder members = new StringBuilder(security.realmFile(RealmFiles.USERS_ROLES)).append('\n');
         Set<String> fileUsers = RealmFiles.entries(users.toString()).keySet();
-        if (survey.reservedUsers() instanceof Reply.Failure<?> failure
-                && survey.facts().asOptional().isPresent()) {
+        if (facts.reservedUsers() instanceof Reply.Failure<?> failure
+                && facts.cluster().asOptional().isPresent()) {
             findings.change(
                     "Built-in users such as kibana_system can no longer log in, because their passwords cannot be read: "
                             + failure.message() + " Add them to spec.auth.users.");
         }
-        survey.reservedUsers().asOptional().orElse(Map.of()).forEach((name, hash) -> {
+        facts.reservedUsers().asOptional().orElse(Map.of()).forEach((name, hash) -> {
             // ECK has turned off the reserved realm, too: these passwords do not work there.
-            if (survey.source().kind() != SourceKind.ECK
+            if (facts.source().kind() != SourceKind.ECK
                     && ROLES_OF_RESERVED_USERS.containsKey(name)
                     && !fileUsers.contains(name)) {
                 users.append(name).append(':').append(hash).append('\n');
@@ -197,35 +199,37 @@ final class KeptCredentials {
                     "The service tokens in files stop working, for example those of ECK's Kibana and Fleet Server."
                             + " Convert Kibana, or create tokens with the API first.");
         }
-        keepUsers(secret(TakeoverRecord.keptUsers(cluster))
-                .withData(RealmFiles.USERS, users.toString())
-                .withData(RealmFiles.USERS_ROLES, members.toString())
-                .withData(RealmFiles.ROLES, security.realmFile(RealmFiles.ROLES)));
+        keepUsers(secret(
+                TakeoverRecord.keptUsers(cluster),
+                Map.of(
+                        RealmFiles.USERS, users.toString(),
+                        RealmFiles.USERS_ROLES, members.toString(),
+                        RealmFiles.ROLES, security.realmFile(RealmFiles.ROLES))));
     }
 
     /** Leaves out what the resource defines itself. The hook of an old pod of ECK logs in until the last pod has stopped. */
-    private void keepUsers(KubeObject all) {
-        String name = all.name();
+    private void keepUsers(Secret all) {
+        String name = Metadata.name(all);
         Set<String> users = new HashSet<>(Set.of("elastic"));
         named("users", name)
-                .forEach(secret -> secret.data("username").map(String::strip).ifPresent(users::add));
+                .forEach(secret -> Data.text(secret, "username").map(String::strip).ifPresent(users::add));
         named("userFiles", name)
                 .forEach(secret -> users.addAll(
-                        RealmFiles.entries(secret.data(RealmFiles.USERS).orElse(""))
+                        RealmFiles.entries(Data.text(secret, RealmFiles.USERS).orElse(""))
                                 .keySet()));
         Set<String> roles = new HashSet<>();
-        named("roles", name).forEach(secret -> secret.data(RealmFiles.ROLES)
+        named("roles", name).forEach(secret -> Data.text(secret, RealmFiles.ROLES)
                 .flatMap(Json::readYaml)
                 .ifPresent(file -> file.fieldNames().forEachRemaining(roles::add)));
-        KubeObject kept = RealmFiles.without(
+        Secret kept = RealmFiles.without(
                 all,
                 user -> users.contains(user) || (RealmFiles.isInternal(user) && !user.endsWith("-pre-stop")),
                 roles::contains);
         Map<String, Boolean> uses = Map.of(
                 "userFiles",
-                !kept.data(RealmFiles.USERS).orElse("").isEmpty(),
+                !Data.text(kept, RealmFiles.USERS).orElse("").isEmpty(),
                 "roles",
-                kept.data(RealmFiles.ROLES).flatMap(Json::readYaml).stream()
+                Data.text(kept, RealmFiles.ROLES).flatMap(Json::readYaml).stream()
                         .flatMap(ObjectNode::propertyStream)
                         .anyMatch(role -> !RealmFiles.isInternal(role.getKey())));
         new TreeMap<>(uses).forEach((field, used) -> {
@@ -238,24 +242,24 @@ final class KeptCredentials {
         });
     }
 
-    private List<KubeObject> named(String field, String except) {
+    private List<Secret> named(String field, String except) {
         return spec.at("/auth/" + field)
                 .valueStream()
                 .flatMap(reference ->
-                        survey
+                        facts
                                 .namespace()
                                 .get(Kind.SECRET, reference.path("secretName").asText())
                                 .stream())
-                .filter(secret -> !secret.name().equals(except))
+                .filter(secret -> !Metadata.name(secret).equals(except))
                 .toList();
     }
 
-    /** The Secret of a reference, if it stays when the old owner is removed. */
-    private Optional<KubeObject> own(JsonNode reference) {
-        return survey.namespace()
+    /** Returns the Secret of a reference, if it stays when the old owner is removed. */
+    private Optional<Secret> own(JsonNode reference) {
+        return facts.namespace()
                 .get(Kind.SECRET, reference.path("secretName").asText())
                 .filter(secret ->
-                        !survey.isOfOldOwner(secret) && !secret.labels().containsKey(TakeoverRecord.LABEL));
+                        !facts.isOfOldOwner(secret) && !Metadata.labels(secret).containsKey(TakeoverRecord.LABEL));
     }
 
     private void copyReferenced(JsonNode part, String field) {
@@ -270,38 +274,42 @@ final class KeptCredentials {
     }
 
     /** A resource from --print-resource already names the copy. */
-    private void copyReferenced(ObjectNode reference, String field, Kind kind) {
+    private void copyReferenced(ObjectNode reference, String field, Kind<?> kind) {
         String name = reference.path(field).asText();
         String prefix = cluster + KEPT;
-        Optional<KubeObject> original = name.startsWith(prefix)
-                ? survey.namespace().get(kind, name.substring(prefix.length()))
-                : survey.namespace().get(kind, name).or(() -> originalBeforeRenaming(kind, name));
+        Optional<? extends HasMetadata> original = original(kind, name);
         if (name.isEmpty() || copies.containsKey(kind + " " + name)) {
             return;
         }
-        if (original.filter(survey::isOfOldOwner).isPresent()) {
-            KubeObject copy = KubeObject.of(kind, prefix + original.get().name(), Map.of(TakeoverRecord.LABEL, cluster))
-                    .with(json -> json.setAll(original.get().json().deepCopy().retain("data", "binaryData", "type")));
-            reference.put(field, add(copy));
-        } else if (survey.namespace().get(kind, name).isEmpty()
+        if (original.filter(facts::isOfOldOwner).isPresent()) {
+            ObjectMeta metadata = Metadata.of(prefix + Metadata.name(original.get()), Map.of(TakeoverRecord.LABEL, cluster));
+            reference.put(field, add(Data.copy(original.get(), metadata)));
+        } else if (facts.namespace().get(kind, name).isEmpty()
                 && !reference.path("optional").asBoolean()) {
             findings.obstacle("The ElasticCluster names " + kind + " " + name
                     + ", which does not exist. Create it, or change the resource with --file.");
         }
     }
 
-    /** The user may have given the printed resource another name. */
-    private Optional<KubeObject> originalBeforeRenaming(Kind kind, String copy) {
-        int mark = copy.indexOf(KEPT);
-        return mark < 0 ? Optional.empty() : survey.namespace().get(kind, copy.substring(mark + KEPT.length()));
+    private Optional<? extends HasMetadata> original(Kind<?> kind, String name) {
+        Namespace namespace = facts.namespace();
+        if (name.startsWith(cluster + KEPT)) {
+            return namespace.get(kind, name.substring((cluster + KEPT).length()));
+        }
+        int mark = name.indexOf(KEPT);
+        if (mark < 0 || namespace.get(kind, name).isPresent()) {
+            return namespace.get(kind, name);
+        }
+        // The user may have given the printed resource another name.
+        return namespace.get(kind, name.substring(mark + KEPT.length()));
     }
 
-    private KubeObject secret(String name) {
-        return KubeObject.of(Kind.SECRET, name, Map.of(TakeoverRecord.LABEL, cluster));
+    private Secret secret(String name, Map<String, String> texts) {
+        return Data.with(Data.newSecret(name, Map.of(TakeoverRecord.LABEL, cluster)), texts);
     }
 
-    private String add(KubeObject copy) {
-        copies.put(copy.toString(), copy);
-        return copy.name();
+    private String add(HasMetadata copy) {
+        copies.put(Metadata.title(copy), copy);
+        return Metadata.name(copy);
     }
 }

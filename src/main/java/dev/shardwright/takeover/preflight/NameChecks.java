@@ -3,9 +3,11 @@ package dev.shardwright.takeover.preflight;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -18,11 +20,11 @@ import java.util.stream.Stream;
 final class NameChecks {
     private NameChecks() {}
 
-    static void check(Survey survey, TakeoverRecord record, List<KubeObject> copies, Findings findings) {
+    static void check(SourceFacts facts, TakeoverRecord record, List<HasMetadata> copies, Findings findings) {
         String cluster = record.cluster();
-        List<KubeObject> taken = new ArrayList<>();
-        BiConsumer<Kind, String> need =
-                (kind, name) -> survey.namespace().get(kind, name).ifPresent(taken::add);
+        List<HasMetadata> taken = new ArrayList<>();
+        BiConsumer<Kind<?>, String> need =
+                (kind, name) -> facts.namespace().get(kind, name).ifPresent(taken::add);
         need.accept(Kind.CLUSTER, cluster);
         need.accept(Kind.CONFIG_MAP, TakeoverRecord.name(cluster));
         need.accept(Kind.SERVICE, Names.httpService(cluster));
@@ -45,24 +47,24 @@ final class NameChecks {
                     Names.statefulSet(cluster, pool.path("name").asText()));
         }
         // What an earlier attempt has left can be used again.
-        Predicate<KubeObject> ofOthers =
-                object -> !cluster.equals(object.labels().get(TakeoverRecord.LABEL));
+        Predicate<HasMetadata> ofOthers =
+                object -> !cluster.equals(Metadata.labels(object).get(TakeoverRecord.LABEL));
         for (Node node : record.nodes()) {
-            survey.namespace()
+            facts.namespace()
                     .get(Kind.CLAIM, node.after().claim())
                     .filter(claim -> ofOthers.test(claim)
                             || (node.keepsVolume()
-                                    && !claim.text("/spec/volumeName").equals(node.volume())))
+                                    && !Volumes.volumeName(claim).equals(node.volume())))
                     .ifPresent(taken::add);
         }
-        copies.forEach(copy -> survey.namespace()
-                .get(copy.kind(), copy.name())
+        copies.forEach(copy -> facts.namespace()
+                .stored(copy)
                 .filter(ofOthers)
                 .ifPresent(taken::add));
         if (!taken.isEmpty()) {
             findings.obstacle(
                     "The takeover needs the names of "
-                            + taken.stream().map(KubeObject::toString).collect(Collectors.joining(", "))
+                            + taken.stream().map(Metadata::title).collect(Collectors.joining(", "))
                             + ". Give the ElasticCluster or its pools other names: edit the output of --print-resource, and name it with --file.");
         }
     }

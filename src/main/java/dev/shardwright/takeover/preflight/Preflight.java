@@ -1,9 +1,9 @@
 package dev.shardwright.takeover.preflight;
 
-import dev.shardwright.takeover.objects.KubeObject;
 import dev.shardwright.takeover.plan.InterferenceRule;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.source.Source;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,32 +14,33 @@ import java.util.Optional;
  * @param record empty if there is no ElasticCluster to propose
  * @param copies the Secrets and ConfigMaps to create first
  */
-public record Preflight(Findings findings, Optional<TakeoverRecord> record, List<KubeObject> copies) {
-    public static Preflight of(Survey survey) {
+public record Preflight(Findings findings, Optional<TakeoverRecord> record, List<HasMetadata> copies) {
+    public static Preflight of(SourceFacts facts) {
         Findings findings = new Findings();
-        Source source = survey.source();
+        Source source = facts.source();
         InterferenceRule.find(
                         source.kind(),
                         source.name(),
                         source.sets(),
-                        survey.namespace(),
-                        survey.choices().gitOpsSuspended())
+                        facts.namespace(),
+                        facts.choices().gitOpsSuspended(),
+                        facts.commands())
                 .forEach(findings::obstacle);
-        ClusterChecks.check(survey, findings);
-        VolumeChecks.check(survey, findings);
-        TransportChecks.check(survey, findings);
-        EckChecks.check(survey, findings);
+        ClusterChecks.check(facts, findings);
+        VolumeChecks.check(facts, findings);
+        TransportChecks.check(facts, findings);
+        EckChecks.check(facts, findings);
 
-        List<KubeObject> copies = new ArrayList<>();
-        Optional<TakeoverRecord> record = Draft.of(survey, findings).map(draft -> {
-            copies.addAll(new KeptCredentials(survey, draft.resource(), findings).addToResource());
-            TakeoverRecord proposed = Proposal.of(survey, draft, findings);
-            ResourceChecks.check(survey, draft, findings);
-            NameChecks.check(survey, proposed, copies, findings);
-            NetworkChecks.check(survey, proposed, findings);
+        List<HasMetadata> copies = new ArrayList<>();
+        Optional<TakeoverRecord> record = Draft.of(facts, findings).map(draft -> {
+            copies.addAll(new KeptCredentials(facts, draft.resource(), findings).addToResource());
+            TakeoverRecord proposed = Proposal.of(facts, draft, findings);
+            ResourceChecks.check(facts, draft, findings);
+            NameChecks.check(facts, proposed, copies, findings);
+            NetworkChecks.check(facts, proposed, findings);
             return proposed;
         });
-        if (!findings.changes().isEmpty() && !survey.choices().acceptChanges()) {
+        if (!findings.changes().isEmpty() && !facts.choices().acceptChanges()) {
             findings.obstacle(
                     "The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
         }

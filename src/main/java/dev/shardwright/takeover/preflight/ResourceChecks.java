@@ -10,6 +10,8 @@ import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.source.NodeSet;
 import java.util.List;
 import java.util.Objects;
@@ -22,12 +24,11 @@ final class ResourceChecks {
     private static final List<String> PLACING_ROLES =
             List.of("master", "voting_only", "data_content", "data_hot", "data_warm", "data_cold", "data_frozen");
 
-    private static final String SIZE = "/spec/resources/requests/storage";
     private static final String LATER = " Use the same in the resource, and change it after the takeover.";
 
     private ResourceChecks() {}
 
-    static void check(Survey survey, Draft draft, Findings findings) {
+    static void check(SourceFacts facts, Draft draft, Findings findings) {
         Optional<ElasticClusterSpec> read = Json.read(
                         draft.resource().path("spec").toString(), ElasticClusterSpec.class)
                 .filter(spec -> spec.version() != null && spec.nodePools() != null);
@@ -40,13 +41,13 @@ final class ResourceChecks {
         if (spec.paused() || spec.hibernate()) {
             findings.obstacle("spec.paused or spec.hibernate is set, so the operator would start no node. Remove it.");
         }
-        survey.facts()
+        facts.cluster()
                 .asOptional()
-                .map(facts -> facts.view().clusterName())
+                .map(cluster -> cluster.view().clusterName())
                 .filter(name -> !name.equals(Objects.requireNonNullElse(spec.clusterName(), draft.name())))
                 .ifPresent(name -> findings.obstacle("spec.clusterName must be " + name + "."));
-        survey.inventory().asOptional().ifPresent(inventory -> software(survey, spec, inventory, findings));
-        zones(survey, spec, findings);
+        facts.inventory().asOptional().ifPresent(inventory -> software(facts, spec, inventory, findings));
+        zones(facts, spec, findings);
         for (NodePool pool : spec.nodePools()) {
             Optional<NodeSet> set = Optional.ofNullable(draft.pools().get(pool.name()));
             int replicas = set.map(NodeSet::replicas).orElse(0);
@@ -54,28 +55,27 @@ final class ResourceChecks {
                 findings.obstacle(
                         "spec.nodePools[" + pool.name() + "].replicas: " + replicas + " nodes run now." + LATER);
             }
-            set.ifPresent(nodes -> pool(survey, pool, nodes, findings));
+            set.ifPresent(nodes -> pool(facts, pool, nodes, findings));
         }
     }
 
     private static void software(
-            Survey survey, ElasticClusterSpec spec, ClusterInventory inventory, Findings findings) {
+            SourceFacts facts, ElasticClusterSpec spec, ClusterInventory inventory, Findings findings) {
         Set<String> versions = new TreeSet<>(inventory.versions().values());
         if (!versions.stream().allMatch(version -> version.matches(ElasticClusterSpec.SUPPORTED_VERSIONS))) {
             findings.obstacle("The operator does not support version " + String.join(", ", versions)
                     + ". Upgrade to 7.17 or later with the old owner.");
         } else if (!versions.equals(Set.of(spec.version()))
-                || !inventory.versions().keySet().containsAll(survey.pods())) {
+                || !inventory.versions().keySet().containsAll(facts.pods())) {
             findings.obstacle("spec.version is " + spec.version() + ", but not all nodes report it: they have "
                     + String.join(", ", versions) + ". After another version there is no way back." + LATER);
         }
         if (spec.image() != null && spec.image().contains("bitnami")) {
             findings.obstacle("spec.image: Bitnami's image has other folders than the official one. Remove the field.");
         }
-        boolean sameImage = survey.source().sets().stream()
-                .allMatch(set -> spec.isImage(set.container().path("image").asText())
-                        && !set.statefulSet()
-                                .at("/spec/template/spec")
+        boolean sameImage = facts.source().sets().stream()
+                .allMatch(set -> spec.isImage(set.container().getImage())
+                        && !Json.of(set.podSpec())
                                 .toString()
                                 .matches("(?s).*(elasticsearch-plugin install|ELASTICSEARCH_PLUGINS).*"));
         String installed = spec.plugins() + " "
@@ -91,43 +91,43 @@ final class ResourceChecks {
     }
 
     /** As soon as a new node is the master, it would move all shards off the nodes without a zone. */
-    private static void zones(Survey survey, ElasticClusterSpec spec, Findings findings) {
-        List<String> without = survey.pods().stream()
-                .flatMap(pod -> survey.member(pod).stream())
+    private static void zones(SourceFacts facts, ElasticClusterSpec spec, Findings findings) {
+        List<String> without = facts.pods().stream()
+                .flatMap(pod -> facts.member(pod).stream())
                 .filter(member ->
                         Roles.holdShards(member.roles()) && !member.attributes().containsKey(Awareness.ZONE))
                 .map(ClusterView.Member::name)
                 .toList();
-        if (survey.isRolling() && spec.placement().zoneKey() != null && !without.isEmpty()) {
+        if (facts.isRolling() && spec.placement().zoneKey() != null && !without.isEmpty()) {
             findings.obstacle(
                     "spec.placement.zoneKey: the nodes " + ShortList.of(without)
                             + " have no attribute zone, so they could keep no shard. Set the field after the takeover, or use --full-stop.");
         }
     }
 
-    private static void pool(Survey survey, NodePool pool, NodeSet set, Findings findings) {
+    private static void pool(SourceFacts facts, NodePool pool, NodeSet set, Findings findings) {
         String field = "spec.nodePools[" + pool.name() + "].";
         List<String> wanted =
                 pool.roles().stream().map(NodeRole::elasticsearchName).toList();
         set.podNames().stream()
-                .flatMap(pod -> survey.member(pod).stream())
+                .flatMap(pod -> facts.member(pod).stream())
                 .filter(member ->
                         PLACING_ROLES.stream().anyMatch(role -> has(member.roles(), role) != has(wanted, role)))
                 .findFirst()
                 .ifPresent(member ->
                         findings.obstacle(field + "roles: " + member.name() + " has " + member.roles() + "." + LATER));
         String size = pool.storage() == null ? null : pool.storage().size();
-        survey.claims(set).stream()
-                .filter(claim -> size != null && Quantities.isMore(claim.text(SIZE), size))
+        facts.claims(set).stream()
+                .filter(claim -> size != null && Quantities.isMore(Volumes.size(claim).toString(), size))
                 .findFirst()
-                .ifPresent(claim -> findings.obstacle(field + "storage.size: " + claim + " has " + claim.text(SIZE)
+                .ifPresent(claim -> findings.obstacle(field + "storage.size: " + Metadata.title(claim) + " has " + Volumes.size(claim).toString()
                         + ". Use at least the size of the largest claim, and change it after the takeover."));
         String storageClass = pool.storage() == null ? null : pool.storage().storageClassName();
-        survey.claims(set).stream()
-                .filter(claim -> storageClass != null && !storageClass.equals(claim.text("/spec/storageClassName")))
+        facts.claims(set).stream()
+                .filter(claim -> storageClass != null && !storageClass.equals(Volumes.storageClass(claim)))
                 .findFirst()
-                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + claim + " has \""
-                        + claim.text("/spec/storageClassName") + "\"." + LATER));
+                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + Metadata.title(claim) + " has \""
+                        + Volumes.storageClass(claim) + "\"." + LATER));
     }
 
     private static boolean has(List<String> roles, String role) {

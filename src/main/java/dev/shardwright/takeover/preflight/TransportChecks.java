@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.preflight;
 
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.PemBlocks;
 import dev.shardwright.takeover.plan.TakeoverRecord.TrustFile;
@@ -16,11 +17,11 @@ final class TransportChecks {
 
     private TransportChecks() {}
 
-    static void check(Survey survey, Findings findings) {
-        if (!survey.isRolling()) {
+    static void check(SourceFacts facts, Findings findings) {
+        if (!facts.isRolling()) {
             return;
         }
-        for (NodeSet set : survey.source().sets()) {
+        for (NodeSet set : facts.source().sets()) {
             if (!set.security().hasTransportTls()) {
                 findings.obstacle(set + " does not use TLS between nodes, and the new nodes do. Use --full-stop.");
                 continue;
@@ -40,18 +41,18 @@ final class TransportChecks {
                         set + " does not use port 9300 between nodes. Change that with the old owner" + WAY_OUT);
             }
         }
-        if (survey.source().kind() == SourceKind.BITNAMI
-                && survey.source().sets().size() == 1) {
+        if (facts.source().kind() == SourceKind.BITNAMI
+                && facts.source().sets().size() == 1) {
             findings.obstacle(
                     "If the last old node restarted, it would find no master: this release has one pool. Use --full-stop.");
         }
     }
 
-    static List<TrustFile> trustFiles(Survey survey) {
-        return survey.source().sets().stream()
+    static List<TrustFile> trustFiles(SourceFacts facts) {
+        return facts.source().sets().stream()
                 .flatMap(set -> trustFile(set).stream())
                 .distinct()
-                .map(key -> new TrustFile(key, key.text(survey.namespace()).orElseThrow()))
+                .map(key -> new TrustFile(key, key.text(facts.namespace()).orElseThrow()))
                 .toList();
     }
 
@@ -59,22 +60,18 @@ final class TransportChecks {
         return set.security().transportAuthorities().stream()
                 .filter(set::isUpdated)
                 .flatMap(path -> set.file(path).stream())
-                .filter(key -> !set.namespace()
-                        .get(key.kind(), key.name())
-                        .orElseThrow()
-                        .at("/immutable")
-                        .asBoolean())
+                .filter(key -> !Data.isImmutable(key.object(set.namespace()).orElseThrow()))
                 .filter(key -> key.text(set.namespace())
                         .filter(text -> !text.contains("PRIVATE KEY"))
                         .isPresent())
                 .findFirst();
     }
 
-    /** All that the old nodes trust. */
-    static String oldAuthorities(Survey survey) {
-        return survey.source().sets().stream()
+    /** Returns all authorities that the old nodes trust. */
+    static String oldAuthorities(SourceFacts facts) {
+        return facts.source().sets().stream()
                 .flatMap(set -> set.security().transportAuthorities().stream().flatMap(path -> set.file(path).stream()))
-                .flatMap(key -> PemBlocks.of(key.text(survey.namespace()).orElseThrow()).stream())
+                .flatMap(key -> PemBlocks.of(key.text(facts.namespace()).orElseThrow()).stream())
                 .distinct()
                 .collect(Collectors.joining("\n", "", "\n"));
     }

@@ -1,7 +1,7 @@
 package dev.shardwright.takeover.source;
 
 import dev.shardwright.takeover.objects.DataKey;
-import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.Metadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ public record NodeSecurity(NodeSet set) {
             case ELASTIC_CHART ->
                 isTrue(set.setting("xpack.security.enabled")
                         .or(() -> Optional.of(String.valueOf(
-                                !"7".equals(set.statefulSet().annotations().get("esMajorVersion"))))));
+                                !"7".equals(Metadata.annotations(set.statefulSet()).get("esMajorVersion"))))));
         };
     }
 
@@ -41,7 +41,7 @@ public record NodeSecurity(NodeSet set) {
                 .equals("full");
     }
 
-    /** The paths of the PEM files with the authorities for transport. */
+    /** Returns the paths of the PEM files with the authorities for transport. */
     public List<String> transportAuthorities() {
         return paths(TRANSPORT + "certificate_authorities", "ca.crt");
     }
@@ -58,25 +58,25 @@ public record NodeSecurity(NodeSet set) {
         return text(paths(HTTP + "certificate_authorities", "ca.crt"));
     }
 
-    /** The password of the user elastic, as the old owner has stored it. */
+    /** Returns the password of the user elastic, as the old owner has stored it. */
     public Optional<String> password() {
         return switch (set.kind()) {
-            case ECK -> new DataKey(Kind.SECRET, eckName() + "-es-elastic-user", "elastic").text(set.namespace());
+            case ECK -> DataKey.ofSecret(eckName() + "-es-elastic-user", "elastic").text(set.namespace());
             case ELASTIC_CHART -> fromVariable("ELASTIC_PASSWORD");
             case BITNAMI -> fromVariable("ELASTICSEARCH_PASSWORD");
         };
     }
 
-    /** A file of the file realm, such as users; empty text if there is none. */
+    /** Returns a file of the file realm, such as users, or an empty text. */
     public String realmFile(String name) {
         Optional<DataKey> key = set.kind() == SourceKind.ECK
-                ? Optional.of(new DataKey(Kind.SECRET, eckName() + "-es-xpack-file-realm", name))
+                ? Optional.of(DataKey.ofSecret(eckName() + "-es-xpack-file-realm", name))
                 : set.file(name);
         return key.flatMap(found -> found.text(set.namespace())).orElse("");
     }
 
     private String eckName() {
-        return set.statefulSet().labels().get("elasticsearch.k8s.elastic.co/cluster-name");
+        return Metadata.labels(set.statefulSet()).get("elasticsearch.k8s.elastic.co/cluster-name");
     }
 
     private Optional<String> fromVariable(String name) {

@@ -5,56 +5,67 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.objects.Json;
-import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.objects.Selectors;
+import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvFromSource;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.SecretKeySelector;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A StatefulSet of the old owner, and what its pods read from variables and mounted files. */
-public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode container, Namespace namespace) {
-    private static final String POD = "/spec/template/spec";
+public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container container, Namespace namespace) {
     private static final String HOME = "/usr/share/elasticsearch";
 
-    /** Empty if no known source has created it. */
-    public static Optional<NodeSet> of(KubeObject set, Namespace namespace) {
-        if (set.labels().containsKey(Labels.CLUSTER)) {
+    /** The result is empty if no known source has created the StatefulSet. */
+    public static Optional<NodeSet> of(StatefulSet set, Namespace namespace) {
+        if (Metadata.labels(set).containsKey(Labels.CLUSTER)) {
             return Optional.empty();
         }
         boolean eck = isOfEck(set);
-        for (JsonNode container : set.at(POD + "/containers")) {
-            Set<String> variables = new HashSet<>(container.path("env").findValuesAsText("name"));
-            if (eck && container.path("name").asText().equals("elasticsearch")) {
+        for (Container container : set.getSpec().getTemplate().getSpec().getContainers()) {
+            List<String> variables = container.getEnv().stream().map(EnvVar::getName).toList();
+            if (eck && container.getName().equals("elasticsearch")) {
                 return Optional.of(new NodeSet(SourceKind.ECK, set, container, namespace));
             } else if (!eck && variables.contains("ELASTICSEARCH_CLUSTER_HOSTS")) {
                 return Optional.of(new NodeSet(SourceKind.BITNAMI, set, container, namespace));
             } else if (!eck
                     && variables.contains("node.name")
-                    && set.annotations().containsKey("esMajorVersion")) {
+                    && Metadata.annotations(set).containsKey("esMajorVersion")) {
                 return Optional.of(new NodeSet(SourceKind.ELASTIC_CHART, set, container, namespace));
             }
         }
         return Optional.empty();
     }
 
-    public static boolean isOfEck(KubeObject object) {
-        return "elasticsearch".equals(object.labels().get("common.k8s.elastic.co/type"));
+    public static boolean isOfEck(HasMetadata object) {
+        return "elasticsearch".equals(Metadata.labels(object).get("common.k8s.elastic.co/type"));
     }
 
     public String name() {
-        return statefulSet.name();
+        return Metadata.name(statefulSet);
     }
 
     public int replicas() {
-        return statefulSet.at("/spec/replicas").asInt(1);
+        return Objects.requireNonNullElse(statefulSet.getSpec().getReplicas(), 1);
     }
 
     public List<String> podNames() {
@@ -63,39 +74,52 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
                 .toList();
     }
 
+    public PodSpec podSpec() {
+        return statefulSet.getSpec().getTemplate().getSpec();
+    }
+
     public Map<String, String> podLabels() {
-        return Json.texts(statefulSet.at("/spec/template/metadata/labels"));
+        return new TreeMap<>(statefulSet.getSpec().getTemplate().getMetadata().getLabels());
     }
 
     public Map<String, String> selector() {
-        return Json.texts(statefulSet.at("/spec/selector/matchLabels"));
+        return Selectors.of(statefulSet);
     }
 
-    public boolean selects(KubeObject pod) {
-        return Selectors.matches(statefulSet.at("/spec/selector"), pod.labels());
+    public boolean selects(Pod pod) {
+        return Selectors.matches(statefulSet.getSpec().getSelector(), Metadata.labels(pod));
     }
 
-    public JsonNode dataMount() {
+    /** Returns the name of the headless Service in which the pods publish their names. */
+    public String serviceName() {
+        return Objects.requireNonNullElse(statefulSet.getSpec().getServiceName(), "");
+    }
+
+    public Optional<VolumeMount> dataMount() {
         String path = kind == SourceKind.BITNAMI
                 ? "/bitnami/elasticsearch/data"
                 : setting("path.data").orElse(HOME + "/data");
-        return Json.entry(container.path("volumeMounts"), "mountPath", path);
-    }
-
-    /** The name of the claim template of the data folder; empty if the data is on another kind of volume. */
-    public Optional<String> claimTemplate() {
-        return statefulSet
-                .at("/spec/volumeClaimTemplates")
-                .valueStream()
-                .map(template -> template.at("/metadata/name").asText())
-                .filter(dataMount().path("name").asText()::equals)
+        return container.getVolumeMounts().stream()
+                .filter(mount -> mount.getMountPath().equals(path))
                 .findFirst();
     }
 
-    public int user() {
-        return container
-                .at("/securityContext/runAsUser")
-                .asInt(statefulSet.at(POD + "/securityContext/runAsUser").asInt(1000));
+    /** Returns the name of the claim template of the data folder, unless the data is on another kind of volume. */
+    public Optional<String> claimTemplate() {
+        List<String> templates = statefulSet.getSpec().getVolumeClaimTemplates().stream()
+                .map(Metadata::name)
+                .toList();
+        return dataMount().map(VolumeMount::getName).filter(templates::contains);
+    }
+
+    public long user() {
+        if (container.getSecurityContext() != null && container.getSecurityContext().getRunAsUser() != null) {
+            return container.getSecurityContext().getRunAsUser();
+        }
+        if (podSpec().getSecurityContext() != null && podSpec().getSecurityContext().getRunAsUser() != null) {
+            return podSpec().getSecurityContext().getRunAsUser();
+        }
+        return 1000;
     }
 
     public int httpPort() {
@@ -114,31 +138,46 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
                 .orElse(usual);
     }
 
+    /** Of several definitions of a variable, Kubernetes uses the last. */
     public Optional<String> variable(String name) {
-        JsonNode variable = Json.entry(container.path("env"), "name", name);
-        JsonNode secret = variable.at("/valueFrom/secretKeyRef");
-        if (secret.isObject()) {
-            return new DataKey(
-                            Kind.SECRET,
-                            secret.path("name").asText(),
-                            secret.path("key").asText())
-                    .text(namespace);
+        for (EnvVar variable : container.getEnv().reversed()) {
+            if (variable.getName().equals(name)) {
+                return value(variable);
+            }
         }
-        return Optional.ofNullable(variable.path("value").textValue()).or(() -> container
-                .path("envFrom")
-                .valueStream()
-                .flatMap(from -> Stream.of(
-                        new DataKey(Kind.SECRET, from.at("/secretRef/name").asText(), name),
-                        new DataKey(
-                                Kind.CONFIG_MAP, from.at("/configMapRef/name").asText(), name)))
+        return container.getEnvFrom().reversed().stream()
+                .flatMap(source -> key(source, name).stream())
                 .flatMap(key -> key.text(namespace).stream())
-                .findFirst());
+                .findFirst();
     }
 
-    /** A setting from a variable of its name, or from elasticsearch.yml. The entries of a list have commas between them. */
+    private Optional<String> value(EnvVar variable) {
+        if (variable.getValueFrom() == null) {
+            return Optional.ofNullable(variable.getValue());
+        }
+        SecretKeySelector secret = variable.getValueFrom().getSecretKeyRef();
+        if (secret != null) {
+            return DataKey.ofSecret(secret.getName(), secret.getKey()).text(namespace);
+        }
+        ConfigMapKeySelector map = variable.getValueFrom().getConfigMapKeyRef();
+        return map == null ? Optional.empty() : DataKey.ofConfigMap(map.getName(), map.getKey()).text(namespace);
+    }
+
+    private static Optional<DataKey> key(EnvFromSource source, String variable) {
+        String prefix = Objects.requireNonNullElse(source.getPrefix(), "");
+        if (!variable.startsWith(prefix)) {
+            return Optional.empty();
+        }
+        String key = variable.substring(prefix.length());
+        return Optional.of(source.getSecretRef() != null
+                ? DataKey.ofSecret(source.getSecretRef().getName(), key)
+                : DataKey.ofConfigMap(source.getConfigMapRef().getName(), key));
+    }
+
+    /** Returns a setting from a variable of its name, or from elasticsearch.yml. The entries of a list have commas between them. */
     public Optional<String> setting(String name) {
         Optional<DataKey> yml = kind == SourceKind.ECK
-                ? Optional.of(new DataKey(Kind.SECRET, name() + "-es-config", "elasticsearch.yml"))
+                ? Optional.of(DataKey.ofSecret(name() + "-es-config", "elasticsearch.yml"))
                 : file("elasticsearch.yml");
         return variable(name).or(() -> yml.flatMap(key -> key.text(namespace))
                 .flatMap(Json::readYaml)
@@ -160,48 +199,70 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
                         .findFirst();
     }
 
-    /** Where a file comes from. A relative path begins in the configuration folder. */
+    /** Returns where a file comes from. A relative path begins in the configuration folder. */
     public Optional<DataKey> file(String path) {
-        return mount(path).flatMap(mount -> {
-            String rest = absolute(path).substring(folder(mount).length());
-            String inVolume = (mount.path("subPath").asText() + rest).replaceFirst("^/", "");
-            JsonNode volume = Json.entry(
-                    statefulSet.at(POD + "/volumes"), "name", mount.path("name").asText());
-            return Stream.concat(
-                            Stream.of(volume), volume.at("/projected/sources").valueStream())
-                    .flatMap(part -> Stream.of(
-                            key(Kind.SECRET, part.path("secret"), inVolume),
-                            key(Kind.CONFIG_MAP, part.path("configMap"), inVolume)))
-                    .filter(key -> key.text(namespace).isPresent())
-                    .findFirst();
-        });
+        Optional<VolumeMount> found = mount(path);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        VolumeMount mount = found.get();
+        String rest = absolute(path).substring(folder(mount).length());
+        String inVolume = (subPath(mount) + rest).replaceFirst("^/", "");
+        return podSpec().getVolumes().stream()
+                .filter(volume -> volume.getName().equals(mount.getName()))
+                .flatMap(volume -> keys(volume, inVolume).stream())
+                .filter(key -> key.text(namespace).isPresent())
+                .findFirst();
     }
 
     /** Kubernetes never updates a file that is mounted with a subPath. */
     public boolean isUpdated(String path) {
-        return mount(path)
-                .filter(mount -> mount.path("subPath").asText().isEmpty())
-                .isPresent();
+        return mount(path).filter(mount -> subPath(mount).isEmpty()).isPresent();
     }
 
-    private static DataKey key(Kind kind, JsonNode source, String path) {
-        String name = source.path("secretName").asText(source.path("name").asText());
-        return new DataKey(
-                kind,
-                name,
-                Json.entry(source.path("items"), "path", path).path("key").asText(path));
+    /** Returns the keys that can be at this path of a volume. */
+    private static List<DataKey> keys(Volume volume, String path) {
+        List<DataKey> keys = new ArrayList<>();
+        if (volume.getSecret() != null) {
+            keys.add(DataKey.ofSecret(volume.getSecret().getSecretName(), keyAt(volume.getSecret().getItems(), path)));
+        }
+        if (volume.getConfigMap() != null) {
+            keys.add(DataKey.ofConfigMap(volume.getConfigMap().getName(), keyAt(volume.getConfigMap().getItems(), path)));
+        }
+        if (volume.getProjected() == null) {
+            return keys;
+        }
+        for (VolumeProjection part : volume.getProjected().getSources()) {
+            if (part.getSecret() != null) {
+                keys.add(DataKey.ofSecret(part.getSecret().getName(), keyAt(part.getSecret().getItems(), path)));
+            }
+            if (part.getConfigMap() != null) {
+                keys.add(DataKey.ofConfigMap(part.getConfigMap().getName(), keyAt(part.getConfigMap().getItems(), path)));
+            }
+        }
+        return keys;
     }
 
-    private Optional<JsonNode> mount(String path) {
-        return container
-                .path("volumeMounts")
-                .valueStream()
+    private static String keyAt(List<KeyToPath> items, String path) {
+        return items.stream()
+                .filter(item -> item.getPath().equals(path))
+                .map(KeyToPath::getKey)
+                .findFirst()
+                .orElse(path);
+    }
+
+    private Optional<VolumeMount> mount(String path) {
+        return container.getVolumeMounts().stream()
                 .filter(mount -> (absolute(path) + "/").startsWith(folder(mount) + "/"))
                 .max(Comparator.comparingInt(mount -> folder(mount).length()));
     }
 
-    private static String folder(JsonNode mount) {
-        return mount.path("mountPath").asText().replaceFirst("/$", "");
+    private static String folder(VolumeMount mount) {
+        return mount.getMountPath().replaceFirst("/$", "");
+    }
+
+    private static String subPath(VolumeMount mount) {
+        return Objects.requireNonNullElse(mount.getSubPath(), "");
     }
 
     private String absolute(String path) {
@@ -215,6 +276,6 @@ public record NodeSet(SourceKind kind, KubeObject statefulSet, JsonNode containe
 
     @Override
     public String toString() {
-        return statefulSet.toString();
+        return Metadata.title(statefulSet);
     }
 }

@@ -1,11 +1,12 @@
 package dev.shardwright.takeover.source;
 
 import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.objects.Selectors;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,10 @@ import java.util.TreeMap;
 public record Source(SourceKind kind, String name, List<NodeSet> sets) {
     private static final String ECK_CLUSTER = "elasticsearch.k8s.elastic.co/cluster-name";
 
-    /** The clusters in a namespace that have nodes. */
+    /** Returns the clusters in a namespace that have nodes. */
     public static List<Source> in(Namespace namespace) {
         Map<String, List<NodeSet>> groups = new TreeMap<>();
-        for (KubeObject set : namespace.all(Kind.STATEFUL_SET)) {
+        for (StatefulSet set : namespace.all(Kind.STATEFUL_SET)) {
             NodeSet.of(set, namespace).filter(nodes -> nodes.replicas() > 0).ifPresent(nodes -> groups.computeIfAbsent(
                             nodes.kind() + "/" + name(nodes), key -> new ArrayList<>())
                     .add(nodes));
@@ -35,33 +36,37 @@ public record Source(SourceKind kind, String name, List<NodeSet> sets) {
     /** Elastic's chart has one release for each pool. All releases of Bitnami's have the same cluster name by default. */
     private static String name(NodeSet set) {
         return switch (set.kind()) {
-            case ECK -> set.statefulSet().labels().getOrDefault(ECK_CLUSTER, set.name());
+            case ECK -> Metadata.labels(set.statefulSet()).getOrDefault(ECK_CLUSTER, set.name());
             case ELASTIC_CHART -> set.setting("cluster.name").orElse(set.name());
             case BITNAMI -> set.podLabels().getOrDefault(Labels.INSTANCE, set.name());
         };
     }
 
-    /** The Services that select pods of this cluster and no others. */
-    public List<KubeObject> services(Namespace namespace) {
+    /** Returns the Services that select pods of this cluster and no others. */
+    public List<Service> services(Namespace namespace) {
         return namespace.all(Kind.SERVICE).stream()
                 .filter(service -> !selectedBy(service).isEmpty())
                 .filter(service -> namespace.all(Kind.POD).stream()
-                        .filter(pod -> Selectors.matches(Json.texts(service.at("/spec/selector")), pod.labels()))
+                        .filter(pod -> Selectors.matches(Selectors.of(service), Metadata.labels(pod)))
                         .allMatch(pod -> sets.stream().anyMatch(set -> set.selects(pod))))
                 .toList();
     }
 
-    public List<NodeSet> selectedBy(KubeObject service) {
-        Map<String, String> selector = Json.texts(service.at("/spec/selector"));
+    public List<NodeSet> selectedBy(Service service) {
+        Map<String, String> selector = Selectors.of(service);
         return sets.stream()
                 .filter(set -> !selector.isEmpty() && Selectors.matches(selector, set.podLabels()))
                 .toList();
     }
 
-    /** The nodes whose certificate and password clients know. */
+    public static boolean isHeadless(Service service) {
+        return "None".equals(service.getSpec().getClusterIP());
+    }
+
+    /** Returns the nodes whose certificate and password clients know. */
     public NodeSet front(Namespace namespace) {
         return services(namespace).stream()
-                .filter(service -> !service.text("/spec/clusterIP").equals("None"))
+                .filter(service -> !isHeadless(service))
                 .map(service -> selectedBy(service).getFirst())
                 .findFirst()
                 .orElse(sets.getFirst());

@@ -1,25 +1,28 @@
 package dev.shardwright.takeover;
 
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
+import dev.shardwright.kubeconfig.PodLogin;
 import dev.shardwright.takeover.access.KubernetesFailure;
-import dev.shardwright.takeover.access.Login;
 import dev.shardwright.takeover.access.Observer;
+import dev.shardwright.takeover.access.PodLogins;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.Leftovers;
 import dev.shardwright.takeover.plan.Outline;
 import dev.shardwright.takeover.plan.Side;
-import dev.shardwright.takeover.plan.Situation;
 import dev.shardwright.takeover.plan.Step;
 import dev.shardwright.takeover.plan.TakeoverPlan;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
+import dev.shardwright.takeover.plan.TakeoverState;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Observes both sides, does the next step, and repeats that. It remembers nothing that a step depends on. */
-final class Moving {
+final class StepLoop {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration PROXY_DELAY = Duration.ofSeconds(3);
     private static final Duration REMINDER = Duration.ofSeconds(30);
@@ -43,9 +46,9 @@ final class Moving {
     private final Output output;
     private final TakeoverRecord begun;
 
-    private record Planned(Step step, Optional<KubeObject> stored, Optional<TakeoverApi> api) {}
+    private record Planned(Step step, Optional<ConfigMap> stored, Optional<TakeoverApi> api) {}
 
-    Moving(Observer observer, Time time, TakeoverRequest request, Output output, TakeoverRecord begun) {
+    StepLoop(Observer observer, Time time, TakeoverRequest request, Output output, TakeoverRecord begun) {
         this.observer = observer;
         this.time = time;
         this.request = request;
@@ -58,7 +61,7 @@ final class Moving {
         return (step instanceof Step.Wait ? "Wait for " : "") + step.text();
     }
 
-    Ending run() throws InterruptedException {
+    ExitCode run() throws InterruptedException {
         String previous = "";
         Instant changed = time.now();
         Instant printed = changed;
@@ -69,7 +72,7 @@ final class Moving {
             changed = repeated ? changed : time.now();
             if (step instanceof Step.Finished) {
                 output.line(step.text());
-                return Ending.DONE;
+                return ExitCode.DONE;
             }
             // The objects are read one after the other, so one observation can contradict itself.
             if (step instanceof Step.Blocked && repeated) {
@@ -106,8 +109,8 @@ final class Moving {
             }
             boolean current = observer.kubernetes()
                     .get(Kind.CONFIG_MAP, TakeoverRecord.name(begun.cluster()))
-                    .map(Moving::version)
-                    .equals(planned.stored().map(Moving::version));
+                    .map(Metadata::version)
+                    .equals(planned.stored().map(Metadata::version));
             return current && start.plus(OLDEST_OBSERVATION).isAfter(time.now())
                     ? execute(step, planned.api())
                     : new Step.Wait("a current observation");
@@ -117,10 +120,6 @@ final class Moving {
             }
             return new Step.Wait(e.isOutdated() ? "a current observation" : "Kubernetes: " + e.getMessage());
         }
-    }
-
-    private static String version(KubeObject object) {
-        return object.text("/metadata/resourceVersion");
     }
 
     private Namespace read() {
@@ -133,7 +132,7 @@ final class Moving {
     private Planned plan() {
         Namespace namespace = read();
         String name = TakeoverRecord.name(begun.cluster());
-        Optional<KubeObject> stored = namespace.get(Kind.CONFIG_MAP, name);
+        Optional<ConfigMap> stored = namespace.get(Kind.CONFIG_MAP, name);
         Optional<TakeoverRecord> record = stored.flatMap(TakeoverRecord::read).filter(read -> read.to() == begun.to());
         if (record.isPresent()) {
             return plan(record.get(), namespace);
@@ -148,37 +147,44 @@ final class Moving {
     }
 
     private Planned plan(TakeoverRecord record, Namespace namespace) {
-        Optional<KubeObject> cluster = namespace.get(Kind.CLUSTER, record.cluster());
-        Optional<String> password = Login.password(new KubeObject(Kind.CLUSTER, record.resource()), namespace);
-        Map<String, Login> pods = new LinkedHashMap<>();
-        Map<String, Optional<Login>> bySet = new HashMap<>();
-        // The nodes that have moved come first, because they do not stop again.
-        for (Side side : List.of(record.to(), record.to().other())) {
-            for (Node node : record.nodes()) {
-                bySet.computeIfAbsent(
-                                node.on(side).statefulSet(),
-                                name -> side == Side.NEW
-                                        ? cluster.map(found -> Login.ofNew(found, namespace))
-                                        : namespace
-                                                .get(Kind.STATEFUL_SET, name)
-                                                .flatMap(set -> NodeSet.of(set, namespace))
-                                                .map(set -> Login.ofOld(
-                                                        set,
-                                                        password,
-                                                        request.choices().httpTrust())))
-                        .ifPresent(login -> pods.put(node.on(side).pod(), login));
-            }
-        }
+        Map<String, PodLogin> pods = logins(record, namespace);
         Observer.Contact contact = observer.contact(namespace, pods);
-        Situation situation = new Situation(
+        TakeoverState state = new TakeoverState(
                 record,
                 namespace,
                 contact.reply(),
-                pod -> pods.containsKey(pod) ? observer.serials(namespace, pod, pods.get(pod)) : List.of());
+                pod -> pods.containsKey(pod)
+                        ? observer.ask(namespace, pod, pods.get(pod), TakeoverApi::certificateSerials)
+                        : Reply.failure(FailureKind.NO_ENDPOINT, "The StatefulSet of the pod does not exist."),
+                request.commands());
         return new Planned(
-                TakeoverPlan.next(situation),
+                TakeoverPlan.next(state),
                 namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())),
                 contact.api());
+    }
+
+    /** The nodes that have moved come first, because they do not stop again. */
+    private Map<String, PodLogin> logins(TakeoverRecord record, Namespace namespace) {
+        Map<String, PodLogin> pods = new LinkedHashMap<>();
+        Map<String, Optional<PodLogin>> bySet = new HashMap<>();
+        for (Side side : List.of(record.to(), record.to().other())) {
+            for (Node node : record.nodes()) {
+                bySet.computeIfAbsent(node.on(side).statefulSet(), set -> login(record, namespace, side, set))
+                        .ifPresent(login -> pods.put(node.on(side).pod(), login));
+            }
+        }
+        return pods;
+    }
+
+    private Optional<PodLogin> login(TakeoverRecord record, Namespace namespace, Side side, String statefulSet) {
+        if (side == Side.NEW) {
+            return namespace.get(Kind.CLUSTER, record.cluster()).map(cluster -> PodLogins.ofNew(cluster, namespace));
+        }
+        Optional<String> password = PodLogins.password(record.typedResource(), namespace);
+        return namespace
+                .get(Kind.STATEFUL_SET, statefulSet)
+                .flatMap(set -> NodeSet.of(set, namespace))
+                .map(set -> PodLogins.ofOld(set, password, request.choices().httpTrust()));
     }
 
     /** A flush only shortens the recovery, so its failure does not matter. */

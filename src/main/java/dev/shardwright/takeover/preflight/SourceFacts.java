@@ -7,44 +7,48 @@ import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.takeover.objects.CommandLines;
+import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.Source;
 import dev.shardwright.takeover.source.SourceKind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What is known about a source before a takeover. An answer that is missing is an obstacle. */
-public record Survey(
+public record SourceFacts(
         Source source,
         Namespace namespace,
         Choices choices,
         Conversion conversion,
-        Reply<ClusterFacts> facts,
+        Reply<ClusterFacts> cluster,
         Reply<ClusterInventory> inventory,
         Reply<Map<String, String>> reservedUsers,
         Reply<Optional<Instant>> newestSnapshot,
-        Instant now) {
+        Instant now,
+        CommandLines commands) {
 
-    /** The documents from which {@link Converter} derives the ElasticCluster. */
+    /** Returns the documents from which {@link Converter} derives the ElasticCluster. */
     public static List<JsonNode> documents(Source source, Namespace namespace) {
-        Stream<KubeObject> objects = source.kind() == SourceKind.ECK
-                ? namespace.get(Kind.ECK, source.name()).stream()
-                : Stream.of(
-                                source.sets().stream().map(NodeSet::statefulSet).toList(),
-                                source.services(namespace),
-                                namespace.all(Kind.CONFIG_MAP),
-                                namespace.all(Kind.SERVICE_ACCOUNT))
-                        .flatMap(List::stream);
-        return Stream.concat(objects, namespace.all(Kind.SECRET).stream())
-                .<JsonNode>map(KubeObject::json)
-                .toList();
+        List<HasMetadata> objects = new ArrayList<>();
+        if (source.kind() == SourceKind.ECK) {
+            namespace.get(Kind.ECK, source.name()).ifPresent(objects::add);
+        } else {
+            source.sets().forEach(set -> objects.add(set.statefulSet()));
+            objects.addAll(source.services(namespace));
+            objects.addAll(namespace.all(List.of(Kind.CONFIG_MAP, Kind.SERVICE_ACCOUNT)));
+        }
+        objects.addAll(namespace.all(Kind.SECRET));
+        return objects.stream().map(Json::of).toList();
     }
 
     NodeSet front() {
@@ -56,34 +60,34 @@ public record Survey(
     }
 
     Optional<ClusterView.Member> member(String pod) {
-        return facts.asOptional().flatMap(known -> known.member(pod));
+        return cluster.asOptional().flatMap(known -> known.member(pod));
     }
 
     List<String> pods() {
         return source.sets().stream().flatMap(set -> set.podNames().stream()).toList();
     }
 
-    Optional<KubeObject> claim(NodeSet set, String pod) {
+    Optional<PersistentVolumeClaim> claim(NodeSet set, String pod) {
         return set.claimTemplate().flatMap(template -> namespace.get(Kind.CLAIM, template + "-" + pod));
     }
 
-    List<KubeObject> claims(NodeSet set) {
+    List<PersistentVolumeClaim> claims(NodeSet set) {
         return set.podNames().stream().flatMap(pod -> claim(set, pod).stream()).toList();
     }
 
     /** Whether the object is deleted together with ECK's resource or with the Helm release. */
-    boolean isOfOldOwner(KubeObject object) {
+    boolean isOfOldOwner(HasMetadata object) {
         String release = "meta.helm.sh/release-name";
-        return object.at("/metadata/ownerReferences").findValuesAsText("kind").contains(Kind.ECK.toString())
-                || Cleanup.OWNER_LABELS_OF_ECK.stream().anyMatch(object.labels()::containsKey)
-                || (object.annotations().containsKey(release)
-                        ? source.sets().stream().anyMatch(set -> object.annotations()
+        return !Metadata.owners(object, Kind.ECK).isEmpty()
+                || Cleanup.OWNER_LABELS_OF_ECK.stream().anyMatch(Metadata.labels(object)::containsKey)
+                || (Metadata.annotations(object).containsKey(release)
+                        ? source.sets().stream().anyMatch(set -> Metadata.annotations(object)
                                 .get(release)
-                                .equals(set.statefulSet().annotations().get(release)))
+                                .equals(Metadata.annotations(set.statefulSet()).get(release)))
                         : "Helm"
-                                .equals(object.labels()
+                                .equals(Metadata.labels(object)
                                         .getOrDefault(
                                                 Labels.MANAGED_BY,
-                                                object.labels().get("heritage"))));
+                                                Metadata.labels(object).get("heritage"))));
     }
 }

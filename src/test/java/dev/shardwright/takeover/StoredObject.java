@@ -1,4 +1,4 @@
-package dev.shardwright.takeover.objects;
+package dev.shardwright.takeover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,81 +6,88 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.kubernetes.secrets.SecretData;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A Kubernetes object as JSON, so that a write keeps all fields of its owner. It is never changed in place. */
-public record KubeObject(Kind kind, ObjectNode json) {
+/** An object as the imitated API server stores it: as JSON, whatever a typed object would make of it. */
+record StoredObject(Kind<?> kind, ObjectNode json) {
     /** An object that does not exist yet. */
-    public static KubeObject of(Kind kind, String name, Map<String, String> labels) {
+    static StoredObject of(Kind<?> kind, String name, Map<String, String> labels) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("apiVersion", kind.apiVersion())
                 .put("kind", kind.toString());
         json.putObject("metadata").put("name", name).set("labels", Json.of(labels));
-        return new KubeObject(kind, json);
+        return new StoredObject(kind, json);
     }
 
-    public KubeObject with(Consumer<ObjectNode> change) {
+    static StoredObject of(HasMetadata object) {
+        return new StoredObject(Kind.of(object), (ObjectNode) Json.of(object));
+    }
+
+    HasMetadata typed() {
+        return kind.read(json);
+    }
+
+    StoredObject with(Consumer<ObjectNode> change) {
         ObjectNode copy = json.deepCopy();
         change.accept(copy);
-        return new KubeObject(kind, copy);
+        return new StoredObject(kind, copy);
     }
 
-    public JsonNode at(String pointer) {
+    JsonNode at(String pointer) {
         return json.at(pointer);
     }
 
     /** An empty text if the field is missing. */
-    public String text(String pointer) {
+    String text(String pointer) {
         return json.at(pointer).asText("");
     }
 
-    public String name() {
+    String name() {
         return text("/metadata/name");
     }
 
-    public String uid() {
+    String uid() {
         return text("/metadata/uid");
     }
 
-    public Map<String, String> labels() {
+    Map<String, String> labels() {
         return Json.texts(at("/metadata/labels"));
     }
 
-    public Map<String, String> annotations() {
+    Map<String, String> annotations() {
         return Json.texts(at("/metadata/annotations"));
     }
 
-    public KubeObject withAnnotation(String key, String value) {
+    StoredObject withAnnotation(String key, String value) {
         return with(copy -> copy.withObject("/metadata/annotations").put(key, value));
     }
 
-    public boolean isDeleting() {
+    boolean isDeleting() {
         return !text("/metadata/deletionTimestamp").isEmpty();
     }
 
-    /** Whether its controller has seen the last change of the spec. */
-    public boolean isObserved() {
-        return at("/status/observedGeneration").asLong(-1)
-                >= at("/metadata/generation").asLong();
-    }
+    
 
     /** The condition of this type, if it is true. */
-    public Optional<JsonNode> condition(String type) {
+    Optional<JsonNode> condition(String type) {
         return Optional.of(Json.entry(at("/status/conditions"), "type", type))
                 .filter(condition -> condition.path("status").asText().equals("True"));
     }
 
     /** The text of a key of a Secret or a ConfigMap. */
-    public Optional<String> data(String key) {
+    Optional<String> data(String key) {
         return Optional.ofNullable(at("/data").path(key).textValue())
                 .flatMap(value -> kind == Kind.SECRET ? SecretData.decode(value) : Optional.of(value));
     }
 
-    public KubeObject withData(String key, String text) {
+    StoredObject withData(String key, String text) {
         String value = kind == Kind.SECRET ? Base64.getEncoder().encodeToString(text.getBytes(UTF_8)) : text;
         return with(copy -> copy.withObject("/data").put(key, value));
     }

@@ -5,12 +5,14 @@ import dev.shardwright.convert.Converter;
 import dev.shardwright.convert.InvalidManifestException;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
+import dev.shardwright.kubeconfig.PodLogin;
 import dev.shardwright.takeover.access.KubernetesFailure;
-import dev.shardwright.takeover.access.Login;
 import dev.shardwright.takeover.access.Observer;
+import dev.shardwright.takeover.access.PodLogins;
 import dev.shardwright.takeover.access.Time;
-import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Data;
+import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.Outline;
 import dev.shardwright.takeover.plan.Preparation;
@@ -18,9 +20,11 @@ import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.preflight.Choices;
 import dev.shardwright.takeover.preflight.Findings;
 import dev.shardwright.takeover.preflight.Preflight;
-import dev.shardwright.takeover.preflight.Survey;
+import dev.shardwright.takeover.preflight.SourceFacts;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.Source;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +33,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks a source, and stores what a takeover needs. The record is written last: with it, the takeover has begun. */
-record Beginning(Observer observer, Time time, TakeoverRequest request, Output output) {
+record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Output output) {
 
-    /** Empty if the takeover has begun. */
-    Optional<Ending> of(Source source, Namespace namespace) {
-        Preflight preflight = Preflight.of(survey(source, namespace));
+    /** The result is empty if the takeover has begun. */
+    Optional<ExitCode> of(Source source, Namespace namespace) {
+        Preflight preflight = Preflight.of(facts(source, namespace));
         if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE
                 && preflight.record().isPresent()) {
             output.resource(preflight.record().get());
-            return Optional.of(Ending.DONE);
+            return Optional.of(ExitCode.DONE);
         }
         Findings findings = preflight.findings();
         Rights.missingForWriting(observer.kubernetes()).forEach(findings::obstacle);
@@ -58,7 +62,7 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
                             "Steps",
                             Stream.of(
                                             preflight.copies().stream()
-                                                    .map(copy -> "Create " + copy)
+                                                    .map(copy -> "Create " + Metadata.title(copy))
                                                     .toList(),
                                             List.of("Record the takeover in ConfigMap "
                                                     + TakeoverRecord.name(record.cluster())),
@@ -71,20 +75,20 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
         }
         if (request.mode() != TakeoverRequest.Mode.RUN) {
             output.line("There are no obstacles. Nothing was changed.");
-            return Optional.of(Ending.DONE);
+            return Optional.of(ExitCode.DONE);
         }
         store(preflight, namespace);
         return Optional.empty();
     }
 
-    private Survey survey(Source source, Namespace namespace) {
+    private SourceFacts facts(Source source, Namespace namespace) {
         Choices choices = request.choices();
         Optional<String> password = choices.password(source.front(namespace));
-        Map<String, Login> pods = new LinkedHashMap<>();
+        Map<String, PodLogin> pods = new LinkedHashMap<>();
         source.sets().forEach(set -> set.podNames()
-                .forEach(pod -> pods.put(pod, Login.ofOld(set, password, choices.httpTrust()))));
+                .forEach(pod -> pods.put(pod, PodLogins.ofOld(set, password, choices.httpTrust()))));
         Observer.Contact contact = observer.contact(namespace, pods);
-        return new Survey(
+        return new SourceFacts(
                 source,
                 namespace,
                 choices,
@@ -93,13 +97,14 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
                 ask(contact, TakeoverApi::inventory),
                 ask(contact, TakeoverApi::reservedUsers),
                 choices.withoutSnapshot() ? Reply.answer(Optional.empty()) : ask(contact, TakeoverApi::newestSnapshot),
-                time.now());
+                time.now(),
+                request.commands());
     }
 
-    /** If it fails, the user can still give a resource. */
+    /** If the conversion fails, the user can still give a resource. */
     private Conversion convert(Source source, Namespace namespace) {
         try {
-            return Converter.convert(Survey.documents(source, namespace));
+            return Converter.convert(SourceFacts.documents(source, namespace));
         } catch (InvalidManifestException e) {
             output.err().println("The source cannot be converted: " + e.getMessage());
             return Converter.convert(List.of());
@@ -113,11 +118,11 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
     private void validate(TakeoverRecord record, Findings findings) {
         try {
             observer.kubernetes().tryCreate(Preparation.withoutNodes(record));
-            observer.kubernetes().tryCreate(new KubeObject(Kind.CLUSTER, record.resource()));
+            observer.kubernetes().tryCreate(Json.asWritten(record.resource()));
         } catch (KubernetesFailure e) {
             if (e.isNotFound()) {
                 findings.obstacle("The kind ElasticCluster is not installed. Install the operator first.");
-            } else if (!e.isOutdated()) { // that it exists is already reported
+            } else if (!e.isOutdated()) { // The check of the names has reported that it exists.
                 findings.obstacle("The API server refuses the ElasticCluster: " + e.getMessage()
                         + ". Correct the output of --print-resource, and name it with --file.");
             }
@@ -125,22 +130,19 @@ record Beginning(Observer observer, Time time, TakeoverRequest request, Output o
     }
 
     private void store(Preflight preflight, Namespace namespace) {
-        for (KubeObject copy : preflight.copies()) {
-            Optional<KubeObject> earlier = namespace.get(copy.kind(), copy.name());
-            if (earlier.filter(existing -> existing.at("/data").equals(copy.at("/data")))
-                    .isEmpty()) {
-                observer.kubernetes()
-                        .write(earlier.map(existing -> existing.with(json -> json.set("data", copy.at("/data"))))
-                                .orElse(copy));
-                output.progress("Create " + copy);
+        for (HasMetadata copy : preflight.copies()) {
+            Optional<HasMetadata> earlier = namespace.stored(copy);
+            HasMetadata wanted = earlier.isPresent() ? Data.withContentOf(earlier.get(), copy) : copy;
+            if (!earlier.equals(Optional.of(wanted))) {
+                observer.kubernetes().write(wanted);
+                output.progress("Create " + Metadata.title(copy));
             }
         }
         TakeoverRecord record = preflight.record().orElseThrow();
-        KubeObject stored = record.storedIn(KubeObject.of(
-                Kind.CONFIG_MAP,
+        ConfigMap stored = record.storedIn(Data.newConfigMap(
                 TakeoverRecord.name(record.cluster()),
                 Map.of(TakeoverRecord.LABEL, record.cluster())));
         observer.kubernetes().write(stored);
-        output.progress("Record the takeover in " + stored);
+        output.progress("Record the takeover in " + Metadata.title(stored));
     }
 }

@@ -1,13 +1,20 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
-import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.objects.Kind;
-import dev.shardwright.takeover.objects.KubeObject;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,11 +25,12 @@ import java.util.function.Function;
  * @param reply the answer of Elasticsearch, which was asked after Kubernetes
  * @param serialsOf asks a pod for the serial numbers of its certificates
  */
-public record Situation(
+public record TakeoverState(
         TakeoverRecord record,
         Namespace namespace,
         Reply<ClusterFacts> reply,
-        Function<String, List<String>> serialsOf) {
+        Function<String, Reply<List<String>>> serialsOf,
+        CommandLines commands) {
 
     Side to() {
         return record.to();
@@ -32,7 +40,7 @@ public record Situation(
         return record.to().other();
     }
 
-    /** The answer, unless it is from another cluster. */
+    /** Returns the answer, unless it is from another cluster. */
     Optional<ClusterFacts> facts() {
         return reply.asOptional().filter(facts -> facts.view().clusterUuid().equals(Optional.of(record.clusterUuid())));
     }
@@ -44,36 +52,35 @@ public record Situation(
                         : "another cluster answers"));
     }
 
-    Optional<KubeObject> cluster() {
+    Optional<ElasticCluster> cluster() {
         return namespace.get(Kind.CLUSTER, record.cluster());
     }
 
-    Optional<KubeObject> statefulSet(Side side, Node node) {
+    Optional<StatefulSet> statefulSet(Side side, Node node) {
         return namespace.get(Kind.STATEFUL_SET, node.on(side).statefulSet());
     }
 
-    Optional<KubeObject> pod(Side side, Node node) {
+    Optional<Pod> pod(Side side, Node node) {
         return namespace.get(Kind.POD, node.on(side).pod());
     }
 
-    Optional<KubeObject> claim(Side side, Node node) {
+    Optional<PersistentVolumeClaim> claim(Side side, Node node) {
         return namespace.get(Kind.CLAIM, node.on(side).claim());
     }
 
-    Optional<KubeObject> volume(Node node) {
+    Optional<PersistentVolume> volume(Node node) {
         return namespace.get(Kind.VOLUME, node.volume());
     }
 
-    /** The number of nodes that a side asks for in the pool of this node. */
+    /** Returns the number of nodes that a side asks for in the pool of this node. */
     int replicas(Side side, Node node) {
         return side == Side.OLD
                 ? statefulSet(side, node)
-                        .map(set -> set.at("/spec/replicas").asInt())
+                        .map(set -> set.getSpec().getReplicas())
                         .orElse(0)
                 : cluster()
-                        .map(cluster -> Json.entry(cluster.at("/spec/nodePools"), "name", node.pool())
-                                .path("replicas")
-                                .asInt())
+                        .flatMap(cluster -> cluster.getSpec().pool(node.pool()))
+                        .map(NodePool::replicas)
                         .orElse(0);
     }
 
@@ -81,13 +88,13 @@ public record Situation(
         return replicas(side, node) > node.on(side).ordinal();
     }
 
-    /** Whether it has no pod on this side, and no controller is about to create one. */
+    /** Whether the node has no pod on this side, and no controller is about to create one. */
     boolean isStopped(Side side, Node node) {
         return !isWanted(side, node)
                 && pod(side, node).isEmpty()
                 && statefulSet(side, node).stream()
-                        .allMatch(set -> set.isObserved()
-                                && set.at("/spec/replicas").asInt()
+                        .allMatch(set -> Metadata.isObserved(set)
+                                && set.getSpec().getReplicas()
                                         <= node.on(side).ordinal());
     }
 
@@ -98,33 +105,33 @@ public record Situation(
                 .isPresent();
     }
 
-    /** Whether it is in the cluster, and no controller is about to stop it. */
+    /** Whether the node is in the cluster, and no controller is about to stop it. */
     boolean runs(Side side, Node node) {
         return isWanted(side, node)
                 && statefulSet(side, node)
-                        .filter(set -> set.isObserved()
-                                && set.at("/spec/replicas").asInt()
+                        .filter(set -> Metadata.isObserved(set)
+                                && set.getSpec().getReplicas()
                                         > node.on(side).ordinal())
                         .isPresent()
-                && pod(side, node).filter(pod -> !pod.isDeleting()).isPresent()
+                && pod(side, node).filter(pod -> !pod.isMarkedForDeletion()).isPresent()
                 && isMember(side, node);
     }
 
     boolean isReady(Side side, Node node) {
-        return pod(side, node).flatMap(pod -> pod.condition("Ready")).isPresent();
+        return pod(side, node).filter(Pods::isReady).isPresent();
     }
 
-    /** The side that asks for it; the destination if none does. */
+    /** Returns the side that asks for the node, or the destination if none does. */
     Side sideOf(Node node) {
         return isWanted(from(), node) ? from() : to();
     }
 
-    /** The nodes in the order in which they move in this direction. */
+    /** Returns the nodes in the order in which they move in this direction. */
     List<Node> order() {
         return to() == Side.NEW ? record.nodes() : record.nodes().reversed();
     }
 
-    /** The old StatefulSets that still exist. */
+    /** Returns the old StatefulSets that still exist. */
     public List<NodeSet> oldSets() {
         return record.nodes().stream()
                 .map(node -> node.before().statefulSet())

@@ -1,20 +1,20 @@
 package dev.shardwright.takeover;
 
 /** How the command ends. */
-public enum Ending {
+public enum ExitCode {
     DONE(0),
     /** Nothing was changed. */
     REFUSED(1),
     /** The takeover has begun. The same command continues it. */
     STOPPED(3);
 
-    private final int exitCode;
+    private final int number;
 
-    Ending(int exitCode) {
-        this.exitCode = exitCode;
+    ExitCode(int number) {
+        this.number = number;
     }
 
-    public int exitCode() {
-        return exitCode;
+    public int number() {
+        return number;
     }
 }
