@@ -15,7 +15,10 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -28,10 +31,11 @@ import javax.net.ssl.X509TrustManager;
 /** TLS from PEM files. */
 final class Pem {
     private static final char[] NO_PASSWORD = new char[0];
+    private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA )?PRIVATE KEY-----([^-]+)");
 
     private Pem() {}
 
-    /** For a server with this certificate and its PKCS #8 key. */
+    /** For a server with this certificate and its key. */
     static SSLContext server(Path certificate, Path key) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys(certificate, key), null, null);
@@ -89,13 +93,19 @@ final class Pem {
 
     private static PrivateKey key(Path file, String algorithm) throws IOException, GeneralSecurityException {
         String text = Files.readString(file);
-        String begin = "-----BEGIN PRIVATE KEY-----";
-        if (!text.contains(begin)) {
-            throw new Fatal(1, "the stand-in reads only keys that begin with " + begin + ": " + file);
+        Matcher block = KEY.matcher(text);
+        if (!block.find()) {
+            throw new Fatal(1, "the stand-in reads only keys in the formats PKCS #8 and PKCS #1: " + file);
         }
-        String encoded = text.substring(text.indexOf(begin) + begin.length(), text.indexOf("-----END"));
+        byte[] encoded = Base64.getMimeDecoder().decode(block.group(2));
         return KeyFactory.getInstance(algorithm)
-                .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(encoded)));
+                .generatePrivate(new PKCS8EncodedKeySpec(block.group(1) == null ? encoded : asPkcs8(encoded)));
+    }
+
+    /** ECK and Helm write keys as PKCS #1, which Java cannot read. PKCS #8 only adds a header with the algorithm. */
+    private static byte[] asPkcs8(byte[] rsa) {
+        String header = "3082%04x020100300d06092a864886f70d01010105000482%04x".formatted(rsa.length + 22, rsa.length);
+        return HexFormat.of().parseHex(header + HexFormat.of().formatHex(rsa));
     }
 
     /** Accepts a certificate for any host name, and any certificate if it does not verify. */
