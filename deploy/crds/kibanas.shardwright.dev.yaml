@@ -426,6 +426,18 @@ spec:
                     \ each upgrade of Kibana, which cannot be undone otherwise. false:\
                     \ Kibana is upgraded without a Snapshot."
                   type: boolean
+                userSecretSuffix:
+                  description: "With clusterRef, the operator stores the user of Kibana\
+                    \ in the Secret <name>-kibana-user-<suffix>. Set it if a Kibana\
+                    \ of ECK has the same name, because ECK uses <name>-kibana-user.\
+                    \ A change gives Kibana a new password. Default: no suffix."
+                  maxLength: 20
+                  minLength: 1
+                  type: string
+                  x-kubernetes-validations:
+                    - message: "userSecretSuffix must contain only lower-case letters\
+                        \ and digits, for example own"
+                      rule: "self.matches('^[a-z0-9]+$')"
                 version:
                   description: "Version of Kibana, for example 9.5.3. It cannot be\
                     \ newer than the cluster, and needs the same major version; an\

@@ -73,7 +73,7 @@ final class ClusterReferences {
         return Stream.concat(
                         repositories(cluster).stream().flatMap(r -> RepositoryKeys.secretName(r).stream()),
                         kibanas(cluster).stream()
-                                .map(k -> KibanaNames.user(k.getMetadata().getName())))
+                                .map(KibanaNames::user))
                 .collect(Collectors.toSet());
     }
 }

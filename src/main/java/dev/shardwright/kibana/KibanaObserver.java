@@ -62,7 +62,7 @@ final class KibanaObserver {
     private List<HasMetadata> objects(Kibana kibana) {
         String name = kibana.getMetadata().getName();
         return Stream.of(
-                        cached(kibana, Secret.class, KibanaNames.user(name)),
+                        cached(kibana, Secret.class, KibanaNames.user(kibana)),
                         cached(kibana, Secret.class, KibanaNames.authority(name)),
                         cached(kibana, Secret.class, KibanaNames.httpCertificates(name)),
                         cached(kibana, Secret.class, KibanaNames.config(name)),

@@ -35,7 +35,7 @@ record KibanaUser(Secret secret, boolean isNew) {
         put(texts, "", rule.current());
         rule.previous().ifPresent(login -> put(texts, KibanaLogins.PREVIOUS, login));
         return new KibanaUser(
-                SecretData.of(view.kibana(), KibanaNames.user(view.name()), texts),
+                SecretData.of(view.kibana(), KibanaNames.user(view.kibana()), texts),
                 !stored.equals(Optional.of(rule.current())));
     }
 
@@ -45,7 +45,7 @@ record KibanaUser(Secret secret, boolean isNew) {
     }
 
     private static Optional<Login> login(KibanaView view, String prefix) {
-        Optional<Secret> secret = view.own(Secret.class, KibanaNames.user(view.name()));
+        Optional<Secret> secret = view.own(Secret.class, KibanaNames.user(view.kibana()));
         return SecretData.text(secret, prefix + KibanaLogins.USERNAME)
                 .flatMap(user -> SecretData.text(secret, prefix + KibanaLogins.PASSWORD)
                         .map(password -> new Login(user, password)));

@@ -1,6 +1,9 @@
 package dev.shardwright.kubernetes;
 
+import dev.shardwright.api.kibana.Kibana;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * The names of all objects that belong to a Kibana. Users and other tools depend on them, so they never change.
@@ -14,7 +17,24 @@ public final class KibanaNames {
     /** Users with this prefix exist only for Kibanas. */
     public static final String USER_PREFIX = "shardwright-kibana-";
 
+    /** The key with which Kibana encrypts the secrets of alerting rules, connectors and Fleet. */
+    public static final String SAVED_OBJECTS_KEY = "xpack.encryptedSavedObjects.encryptionKey";
+
+    /** The settings in the Secret with the encryption keys. */
+    public static final List<String> KEYS =
+            List.of(SAVED_OBJECTS_KEY, "xpack.security.encryptionKey", "xpack.reporting.encryptionKey");
+
+    /** The setting with earlier keys for saved objects, with which Kibana can still read. */
+    public static final String EARLIER_KEYS = "xpack.encryptedSavedObjects.keyRotation.decryptionOnlyKeys";
+
+    public static final int SHORTEST_KEY = 32;
+
     private KibanaNames() {}
+
+    /** The environment variable that the official image turns into a setting. */
+    public static String variable(String setting) {
+        return setting.toUpperCase(Locale.ROOT).replace('.', '_');
+    }
 
     /** The Deployment. */
     public static String deployment(String kibana) {
@@ -41,9 +61,20 @@ public final class KibanaNames {
         return kibana + "-kibana-ca";
     }
 
-    /** The Secret with the user of Kibana in Elasticsearch. */
+    /** The Secret with the user of Kibana in Elasticsearch, unless the spec has a suffix for it. */
     public static String user(String kibana) {
         return kibana + "-kibana-user";
+    }
+
+    /** The Secret with the user of Kibana in Elasticsearch. */
+    public static String user(Kibana kibana) {
+        String suffix = kibana.getSpec().userSecretSuffix();
+        return user(kibana.getMetadata().getName()) + (suffix == null ? "" : "-" + suffix);
+    }
+
+    /** The labels that select its pods. */
+    public static Map<String, String> selector(String kibana) {
+        return Map.of(Labels.MANAGED_BY, Names.OPERATOR, Labels.KIBANA, kibana);
     }
 
     /** The Secret with the encryption keys, if the spec names no other. It has no owner. */

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Creates and checks the metadata of objects that belong to a resource: namespace, labels, owner. */
 public final class Ownership {
@@ -69,8 +70,41 @@ public final class Ownership {
     public static boolean byEarlier(HasMetadata owner, HasMetadata object) {
         return !by(owner, object)
                 && object.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(o -> o.getKind().equals(owner.getKind())
+                        .anyMatch(o -> isKind(o, groupOf(owner.getApiVersion()), owner.getKind())
                                 && o.getName().equals(owner.getMetadata().getName()));
+    }
+
+    /** Whether an owner is of this kind. The name of a kind is unique only in its API group: ECK has a Kibana, too. */
+    public static boolean isKind(OwnerReference owner, String group, String kind) {
+        return kind.equals(owner.getKind()) && group.equals(groupOf(owner.getApiVersion()));
+    }
+
+    private static String groupOf(String apiVersion) {
+        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
+    }
+
+    /** Why an existing object stops the operator. If it belongs to another operator, deleting it would not help. */
+    public static String whyTaken(HasMetadata owner, HasMetadata existing) {
+        String object = Names.withKind(existing);
+        Optional<OwnerReference> other = existing.getMetadata().getOwnerReferences().stream()
+                .filter(o -> groupOf(o.getApiVersion()).contains("."))
+                .filter(o -> !groupOf(o.getApiVersion()).equals(Names.GROUP))
+                .findFirst();
+        if (other.isEmpty()) {
+            return whyTaken(owner, object, !(existing instanceof StatefulSet) && orphaned(owner, existing));
+        }
+        String cause = object + ": already exists and is not owned by this " + word(owner) + ". It belongs to "
+                + other.get().getKind() + " " + other.get().getName() + " of "
+                + groupOf(other.get().getApiVersion()) + ". To fix: ";
+        if (owner instanceof Kibana kibana && object.equals("Secret " + KibanaNames.user(kibana))) {
+            return cause + "set spec.userSecretSuffix, for example to own. Before you delete another Kibana, save its"
+                    + " encryption keys: docs/kibana.md";
+        }
+        return cause + "give the " + word(owner) + " another name" + elasticPasswordHint(owner, object);
+    }
+
+    private static String word(HasMetadata owner) {
+        return owner instanceof ElasticCluster ? "cluster" : owner.getKind();
     }
 
     /**
@@ -81,7 +115,7 @@ public final class Ownership {
      * @param orphaned whether they have the operator's labels and no owner
      */
     public static String whyTaken(HasMetadata owner, String objects, boolean orphaned) {
-        String kind = owner instanceof ElasticCluster ? "cluster" : owner.getKind();
+        String kind = word(owner);
         String consent = "If an earlier ElasticCluster of this name left it, take it over with the annotation "
                 + Labels.ADOPT_ORPHANS + ": \"true\" on this ElasticCluster. Otherwise ";
         return objects + ": already exists and is not owned by this " + kind + ". " + (orphaned ? consent : "To fix: ")

@@ -130,6 +130,15 @@ public record KibanaSpec(
                 + " copy: without the key of the saved objects, alerting rules and connectors cannot be read.")
         String encryptionKeysSecretName,
 
+        @Size(min = 1, max = 20)
+        @ValidationRule(
+                value = "self.matches('^[a-z0-9]+$')",
+                message = "userSecretSuffix must contain only lower-case letters and digits, for example own")
+        @JsonPropertyDescription("With clusterRef, the operator stores the user of Kibana in the Secret"
+                + " <name>-kibana-user-<suffix>. Set it if a Kibana of ECK has the same name, because ECK uses"
+                + " <name>-kibana-user. A change gives Kibana a new password. Default: no suffix.")
+        String userSecretSuffix,
+
         @JsonPropertyDescription(
                 "Image (default): user 1000, as in the official image. Platform: the pods do not ask for a user, and the"
                         + " platform sets it. Use this on OpenShift.")

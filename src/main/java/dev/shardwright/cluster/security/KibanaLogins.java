@@ -55,7 +55,7 @@ public final class KibanaLogins {
      * @param secrets the Secrets of the namespace, by name
      */
     public static List<Login> of(Kibana kibana, Function<String, Optional<Secret>> secrets) {
-        String secret = KibanaNames.user(kibana.getMetadata().getName());
+        String secret = KibanaNames.user(kibana);
         Map<String, String> passwords = in(kibana, secrets.apply(secret));
         List<Login> logins = new ArrayList<>();
         passwords.forEach((user, password) -> logins.add(Login.of(secret, user, password, ROLES, false)));

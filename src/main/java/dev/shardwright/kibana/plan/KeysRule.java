@@ -1,6 +1,7 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.kubernetes.KibanaNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,14 +12,14 @@ import java.util.stream.Collectors;
  * key, Kibana cannot read them. So keys are never created again while saved objects may exist.
  */
 public sealed interface KeysRule {
-    String SAVED_OBJECTS = "xpack.encryptedSavedObjects.encryptionKey";
+    String SAVED_OBJECTS = KibanaNames.SAVED_OBJECTS_KEY;
 
-    List<String> NAMES = List.of(SAVED_OBJECTS, "xpack.security.encryptionKey", "xpack.reporting.encryptionKey");
+    List<String> NAMES = KibanaNames.KEYS;
 
     /** Earlier keys, with which Kibana can still read. */
-    String EARLIER = "xpack.encryptedSavedObjects.keyRotation.decryptionOnlyKeys";
+    String EARLIER = KibanaNames.EARLIER_KEYS;
 
-    int SHORTEST = 32;
+    int SHORTEST = KibanaNames.SHORTEST_KEY;
 
     /** These keys are in the Secret. */
     record Use(Map<String, String> keys) implements KeysRule {}

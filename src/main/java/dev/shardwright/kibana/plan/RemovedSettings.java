@@ -1,5 +1,6 @@
 package dev.shardwright.kibana.plan;
 
+import dev.shardwright.kubernetes.KibanaNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +97,7 @@ final class RemovedSettings {
     /** The same for an environment variable. Others than those of settings have names like METRICS_PORT too. */
     static Optional<Removed> variable(String name) {
         return ALL.stream()
-                .filter(removed -> removed.name().contains(".") && name.equals(SettingsRule.variable(removed.name())))
+                .filter(removed -> removed.name().contains(".") && name.equals(KibanaNames.variable(removed.name())))
                 .findFirst()
                 .or(() -> name.startsWith("XPACK_")
                         ? pluginSwitch(name.toLowerCase(Locale.ROOT).replace('_', '.'))

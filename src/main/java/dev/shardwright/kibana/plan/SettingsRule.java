@@ -3,10 +3,10 @@ package dev.shardwright.kibana.plan;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.RemovedSettings.Removed;
+import dev.shardwright.kubernetes.KibanaNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -69,11 +69,11 @@ public final class SettingsRule {
     /** The same for environment variables: the official image takes SERVER_PORT for server.port. */
     public static Optional<Finding> problemOfVariables(String field, Collection<String> variables) {
         return OWNED.entrySet().stream()
-                .filter(setting -> variables.contains(variable(setting.getKey())))
+                .filter(setting -> variables.contains(KibanaNames.variable(setting.getKey())))
                 .findFirst()
                 .map(setting -> new Finding(
                         KibanaReason.ConfigRefused,
-                        field + ": the environment variable " + variable(setting.getKey()) + " overrides `"
+                        field + ": the environment variable " + KibanaNames.variable(setting.getKey()) + " overrides `"
                                 + setting.getKey() + "`, which the operator sets. Remove it: " + setting.getValue()));
     }
 
@@ -129,10 +129,6 @@ public final class SettingsRule {
         } else if (value != null) {
             names.add(name);
         }
-    }
-
-    static String variable(String setting) {
-        return setting.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
     static boolean isAtOrBelow(String name, String setting) {

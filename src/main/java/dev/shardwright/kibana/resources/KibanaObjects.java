@@ -29,11 +29,7 @@ public final class KibanaObjects {
     private KibanaObjects() {}
 
     public static Map<String, String> selector(Kibana kibana) {
-        return Map.of(
-                Labels.MANAGED_BY,
-                Names.OPERATOR,
-                Labels.KIBANA,
-                kibana.getMetadata().getName());
+        return KibanaNames.selector(kibana.getMetadata().getName());
     }
 
     public static Service service(Kibana kibana) {

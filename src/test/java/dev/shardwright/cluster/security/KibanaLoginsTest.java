@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +40,16 @@ class KibanaLoginsTest {
         store.reconcile();
         assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
         assertThat(store.text("es-file-realm", "users_roles").orElseThrow()).contains("kibana_system:" + ONE + "\n");
+    }
+
+    @Test
+    void userIsReadFromTheSecretWithTheSuffix() {
+        kibana.setSpec(Serialization.unmarshal("clusterRef: {name: es}\nuserSecretSuffix: own", KibanaSpec.class));
+        store.kibanas = List.of(kibana);
+        login(kibana, Map.of("username", ONE, "password", "first-password"));
+        store.reconcile();
+        assertThat(store.users).containsKey("kb-kibana-user-own").doesNotContainKey("kb-kibana-user");
+        assertThat(hash(ONE)).matches(hash -> PasswordHash.matches("first-password", hash));
     }
 
     @Test
@@ -145,13 +154,12 @@ class KibanaLoginsTest {
     }
 
     private void login(Kibana owner, Map<String, String> texts) {
-        ObjectMeta metadata = Ownership.metadata(owner, KibanaNames.user("kb")).build();
+        ObjectMeta metadata = Ownership.metadata(owner, KibanaNames.user(owner)).build();
         store.user(metadata.getName(), texts);
         store.users.computeIfPresent(metadata.getName(), (name, secret) -> new SecretBuilder(secret)
                 .withMetadata(metadata)
                 .build());
-        assertThat(Optional.ofNullable(store.users.get("kb-kibana-user"))).isPresent();
-    }
+        }
 
     private static Kibana kibana(String uid) {
         Kibana kibana = new Kibana();
