@@ -6,14 +6,12 @@ import dev.shardwright.cluster.observation.ChildCaches;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UserSecrets;
-import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.KibanaLogins;
 import dev.shardwright.cluster.security.Login;
 import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
-import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.users.Accounts;
@@ -54,13 +52,11 @@ record ClusterCredentials(
         String name = cluster.getMetadata().getName();
         Function<String, Optional<Secret>> named = secret -> seen.userSecrets().getOrDefault(secret, Optional.empty());
         Map<String, Optional<ConfigMap>> configMaps = userObjects.configMaps(cluster);
-        IdentitySupport support = IdentitySupport.of(cluster, seen);
-        RepositoryNeeds repositories = RepositoryKeys.of(
-                        references.repositories(cluster),
-                        repository -> support.allowsKeys(repository, seen.versions()),
-                        named,
-                        caches.own(Secret.class, cluster, Names.secureSettings(name)))
-                .keeping(AzureClients.in(seen.statefulSets()));
+        RepositoryNeeds repositories = IdentitySupport.keystoreNeeds(
+                cluster,
+                seen,
+                references.repositories(cluster),
+                caches.own(Secret.class, cluster, Names.secureSettings(name)));
         Optional<Accounts> accounts =
                 caches.own(Secret.class, cluster, UserNames.accounts(name)).flatMap(Accounts::in);
         Credentials credentials = manager.reconcile(

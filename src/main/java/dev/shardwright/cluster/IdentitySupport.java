@@ -5,8 +5,13 @@ import dev.shardwright.api.snapshot.S3Credentials;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.resources.WebIdentityPod;
+import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.elasticsearch.ElasticVersion;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,6 +33,23 @@ public record IdentitySupport(String version, boolean hasWebIdentity) {
                 cluster.getSpec().version(),
                 seen.statefulSets().stream()
                         .anyMatch(set -> WebIdentityPod.hasToken(set.getSpec().getTemplate())));
+    }
+
+    /**
+     * The keystore entries of those repositories that all nodes can start with.
+     *
+     * @param repositories those of the cluster, by priority
+     * @param stored the Secret with the current entries
+     */
+    public static RepositoryNeeds keystoreNeeds(
+            ElasticCluster cluster, Observation seen, List<SnapshotRepository> repositories, Optional<Secret> stored) {
+        IdentitySupport support = of(cluster, seen);
+        return RepositoryKeys.of(
+                        repositories,
+                        repository -> support.allowsKeys(repository, seen.versions()),
+                        secret -> seen.userSecrets().getOrDefault(secret, Optional.empty()),
+                        stored)
+                .keeping(AzureClients.in(seen.statefulSets()));
     }
 
     /** Why the nodes cannot use the credentials of a repository, and what to do; empty if they can. */

@@ -35,7 +35,7 @@ public final class ClaimCheck {
     }
 
     /** By pool: why it must not get more nodes. Other pools may. */
-    Map<String, ApplyFailure> check(ElasticCluster cluster, Observation seen, List<PoolTarget> pools) {
+    public Map<String, ApplyFailure> check(ElasticCluster cluster, Observation seen, List<PoolTarget> pools) {
         Map<String, ApplyFailure> failures = new LinkedHashMap<>();
         for (PoolTarget pool : pools) {
             check(cluster, seen, pool).ifPresent(failure -> failures.put(pool.name(), failure));

@@ -74,14 +74,19 @@ public final class KubernetesNodes implements AutoCloseable {
             return Optional.empty();
         }
         if (!allowed.contains(key)) {
-            return Optional.of("spec.placement.zoneKey: the label " + key + " of Kubernetes nodes is not allowed. Use "
-                    + String.join(" or ", allowed) + ", or ask the operator's administrator to add it to ZONE_KEYS");
+            return Optional.of(notAllowed(key, allowed));
         }
         return started().isPresent()
                 ? Optional.empty()
                 : Optional.of("spec.placement.zoneKey: the operator has no permission to read Kubernetes nodes. Its"
                         + " administrator can grant it: kubectl apply -k deploy/zones (see"
                         + " docs/security.md)");
+    }
+
+    /** The message for a zone key that is not one of the allowed ones. */
+    public static String notAllowed(String key, Set<String> allowed) {
+        return "spec.placement.zoneKey: the label " + key + " of Kubernetes nodes is not allowed. Use "
+                + String.join(" or ", allowed) + ", or ask the operator's administrator to add it to ZONE_KEYS";
     }
 
     /** Removes a cluster that does not need zones any more. */
