@@ -73,9 +73,10 @@ rules:
     resources: [networkpolicies]
     verbs: [get, list, watch, create, patch, delete]
   # delete: to restart a node. The StatefulSet creates the pod again. patch: to change labels and annotations.
+  # create: the trial pod before a restart. The right to create StatefulSets already allows the same pods.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # patch: to label claims with the cluster whose data they hold, to enlarge them, and to change their attributes class.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]

@@ -1141,6 +1141,15 @@ spec:
                       maximum: 600
                       minimum: 0
                       type: integer
+                    trial:
+                      description: "Auto (the default): before the first running node\
+                        \ stops for a changed pod template, the operator starts Elasticsearch\
+                        \ from it in a trial pod. If that fails, no node stops. Never:\
+                        \ nodes restart without a trial."
+                      enum:
+                        - Auto
+                        - Never
+                      type: string
                   type: object
                 version:
                   description: "Version of Elasticsearch: 7.17.x, 8.x.y or 9.x.y,\
@@ -1375,6 +1384,31 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - node
+                trials:
+                  description: "One entry for each pool whose changed pod template\
+                    \ is tried, until its nodes have it."
+                  items:
+                    properties:
+                      message:
+                        description: "What the trial waits for, why it has failed,\
+                          \ or why it was skipped."
+                        type: string
+                      pool:
+                        description: The name of the pool.
+                        type: string
+                      state:
+                        description: "Running: no node stops yet. Passed: Elasticsearch\
+                          \ has started in the trial pod. Failed: no node stops. Skipped:\
+                          \ a trial is not possible, and the nodes restart without\
+                          \ one."
+                        enum:
+                          - Failed
+                          - Passed
+                          - Running
+                          - Skipped
+                        type: string
+                    type: object
+                  type: array
                 version:
                   description: The lowest Elasticsearch version of the nodes in the
                     cluster.

@@ -73,6 +73,11 @@ public enum ConditionReason implements Reason {
             "pods cannot be created or cannot start; the message begins with the cause",
             "see the message, and [nodes that do not start](troubleshooting.md#nodes-that-do-not-start). When you correct"
                     + " the spec, the operator replaces pods in which Elasticsearch never ran"),
+    TrialFailed(
+            Stalled,
+            "True",
+            "Elasticsearch does not start with the changed spec, or Kubernetes would refuse its pods, so no node stops",
+            "correct what the message names, or revert the change; see [trials](changing-a-cluster.md#the-trial)"),
     NodesUnschedulable(
             Stalled,
             "True",
@@ -351,6 +356,17 @@ public enum ConditionReason implements Reason {
             "your HTTP certificate is not valid. Nodes keep using the earlier one",
             "correct the Secret: the message says what is wrong"),
     HttpCertificateExpired(CredentialsValid, "False", "your HTTP certificate has expired", "renew it"),
+    HttpCertificateEnds(
+            CredentialsValid,
+            "False",
+            "your HTTP certificate or one of its issuers expires in 30 days, or in a tenth of its lifetime if that is"
+                    + " less. This blocks no change",
+            "renew it, or [change to the operator's](users-and-certificates.md#change-to-the-operators-certificate)"),
+    TrustSecretUnusable(
+            CredentialsValid,
+            "False",
+            "the operator cannot keep the authorities in a Secret of `http.tls.trustSecrets`. This blocks no change",
+            "correct the Secret as the message says, or remove the entry"),
     CertificateNotVerifiable(
             CredentialsValid,
             "False",

@@ -39,6 +39,10 @@ public record ElasticClusterStatus(
         @JsonPropertyDescription("One entry for each node: what the operator does with it, and what that waits for.")
         List<NodePlanStatus> plan,
 
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("One entry for each pool whose changed pod template is tried, until its nodes have it.")
+        List<TrialStatus> trials,
+
         @JsonPropertyDescription("One entry for each pool with autoscaling: its size, and why.")
         List<AutoscalingStatus> autoscaling,
 
@@ -54,6 +58,7 @@ public record ElasticClusterStatus(
 
     public ElasticClusterStatus {
         plan = Copies.of(plan);
+        trials = Copies.of(trials);
         autoscaling = Copies.of(autoscaling);
         certificates = Copies.of(certificates);
         conditions = Copies.of(conditions);

@@ -6,9 +6,11 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** How many nodes may change at the same time. */
+@RecordBuilder
 public record Update(
         @Min(1)
         @Max(Integer.MAX_VALUE)
@@ -52,16 +54,21 @@ public record Update(
                 + " evicted, so that Services and load balancers can remove it first. Default 15. With 0, it stops at"
                 + " once. The termination grace period of the pods is 120 s plus this time. A change restarts the"
                 + " nodes.")
-        Integer stopDelaySeconds) {
+        Integer stopDelaySeconds,
 
-    /** With the default delay. */
+        @JsonPropertyDescription("Auto (the default): before the first running node stops for a changed pod template,"
+                + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. Never:"
+                + " nodes restart without a trial.")
+        TrialPolicy trial) {
+
+    /** With the default delay, and with trials. */
     public Update(
             Integer maxUnavailable,
             Integer maxSurge,
             String restartTrigger,
             List<OverridableRule> ignoreRules,
             String check) {
-        this(maxUnavailable, maxSurge, restartTrigger, ignoreRules, check, null);
+        this(maxUnavailable, maxSurge, restartTrigger, ignoreRules, check, null, null);
     }
 
     public Update {

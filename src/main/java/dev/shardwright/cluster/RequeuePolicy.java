@@ -23,6 +23,9 @@ final class RequeuePolicy {
     /** While a change is in progress, the cluster is reconciled again after this time, even without an event. */
     private static final Duration CHANGING = Duration.ofSeconds(10);
 
+    /** The start of a trial can end it at once, and the operator's own write of the result causes no event. */
+    private static final Duration AFTER_OWN_WRITE = Duration.ofMillis(100);
+
     private static final int MOST_DOUBLINGS = 6;
 
     private int failuresInARow;
@@ -47,6 +50,9 @@ final class RequeuePolicy {
         if (report.decidesSizes()) {
             pauses.add(SOON);
         }
+        if (!report.plan().trials().starting().isEmpty()) {
+            pauses.add(AFTER_OWN_WRITE);
+        }
         if (report.isShortOutage()) {
             pauses.add(Planner.GRACE_PERIOD);
         }
@@ -69,6 +75,7 @@ final class RequeuePolicy {
 
     private static boolean isChanging(ReconcileResult report) {
         return report.plan().changesNodes()
+                || !report.plan().trials().havePassed()
                 || !report.seen().volumeHosts().isEmpty()
                 || report.credentials().rotating()
                 || report.plan().problems().stream().anyMatch(p -> p.reason() == ConditionReason.KibanaRestarting)

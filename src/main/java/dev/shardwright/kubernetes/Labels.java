@@ -56,6 +56,18 @@ public final class Labels {
      */
     public static final String REVISION_OF = Names.GROUP + "/revision-of";
 
+    /**
+     * On a trial pod: the name of the ElasticCluster. It does not have the label {@link #CLUSTER}, because Services and
+     * PodDisruptionBudgets select nodes by it.
+     */
+    public static final String TRIAL_OF = Names.GROUP + "/trial-of";
+
+    /** Annotation on a trial pod: a digest of the versions of the Secrets and ConfigMaps with which it was created. */
+    public static final String TRIAL_INPUTS = Names.GROUP + "/trial-inputs";
+
+    /** Annotation on a StatefulSet: the revisions that are known to start, and the result of the last trial. */
+    public static final String TRIALS = Names.GROUP + "/trials";
+
     /** The prefix of pod annotations that contain files. The name of the file follows. */
     public static final String FILE = Names.GROUP + "/file.";
 
@@ -86,6 +98,9 @@ public final class Labels {
 
     /** Annotation on the Secret of the certificate authorities: when the current step of their replacement started. */
     public static final String ROTATION_SINCE = Names.GROUP + "/rotation-since";
+
+    /** Annotation on a user's Secret: the cluster whose authorities for HTTP the operator may write into it. */
+    public static final String AUTHORITIES_OF = Names.GROUP + "/authorities-of";
 
     /** Annotation on the merged secure settings: a number that increases with every change. */
     public static final String GENERATION = Names.GROUP + "/generation";
@@ -158,6 +173,11 @@ public final class Labels {
     public static Optional<String> owner(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getLabels())
                 .map(labels -> labels.getOrDefault(CLUSTER, labels.get(KIBANA)));
+    }
+
+    /** The name of the ElasticCluster to which an object or a trial pod belongs by its labels. */
+    public static Optional<String> cluster(HasMetadata object) {
+        return label(object, CLUSTER).or(() -> label(object, TRIAL_OF));
     }
 
     /** The labels of a volume claim. It has no owner, so it must not have {@link #INSTANCE}. */

@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.regex.Pattern;
 
 /** The names of all objects that belong to a cluster. Users and other tools depend on them, so they never change. */
 public final class Names {
@@ -32,7 +33,14 @@ public final class Names {
     /** The key of {@link #clientCertificate} with the authorities whose clients the nodes accept. */
     public static final String CLIENT_AUTHORITIES = "client-ca.crt";
 
+    private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]*[a-z0-9])?");
+
     private Names() {}
+
+    /** Whether an object can have this name. The API server refuses to look for others. */
+    public static boolean canExist(String name) {
+        return OBJECT_NAME.matcher(name).matches();
+    }
 
     /** The StatefulSet of a pool. */
     public static String statefulSet(String cluster, String pool) {
@@ -42,6 +50,11 @@ public final class Names {
     /** A node of a pool, which is also the name of its pod. */
     public static String node(String cluster, String pool, int ordinal) {
         return statefulSet(cluster, pool) + "-" + ordinal;
+    }
+
+    /** The trial pod of a pool. No node has this name, because it does not end with a number. */
+    public static String trialPod(String cluster, String pool) {
+        return statefulSet(cluster, pool) + "-trial";
     }
 
     /** The volume claim of a node. */

@@ -4,6 +4,10 @@ import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.api.TrialPolicy;
+import dev.shardwright.api.Update;
+import dev.shardwright.api.UpdateBuilder;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -78,7 +82,7 @@ public final class Fixtures {
         return cluster(SPEC);
     }
 
-    /** A new cluster with the name "es" and the given YAML spec. */
+    /** A new cluster with the name "es" and the given YAML spec. It has trials only if the spec says so. */
     public static ElasticCluster cluster(String spec) {
         ElasticCluster cluster = new ElasticCluster();
         cluster.setMetadata(new ObjectMetaBuilder()
@@ -87,8 +91,18 @@ public final class Fixtures {
                 .withUid(UID)
                 .withGeneration(1L)
                 .build());
-        cluster.setSpec(SPECS.computeIfAbsent(spec, yaml -> Serialization.unmarshal(yaml, ElasticClusterSpec.class)));
+        cluster.setSpec(SPECS.computeIfAbsent(spec, yaml -> withoutTrials(Serialization.unmarshal(yaml, ElasticClusterSpec.class))));
         return cluster;
+    }
+
+    /** The same spec with update.trial: Never, unless it has this field. Then the other rules decide about restarts. */
+    public static ElasticClusterSpec withoutTrials(ElasticClusterSpec spec) {
+        Update update = spec.update();
+        return update.trial() != null
+                ? spec
+                : ElasticClusterSpecBuilder.builder(spec)
+                        .update(UpdateBuilder.builder(update).trial(TrialPolicy.Never).build())
+                        .build();
     }
 
     /** The default spec with further fields. */
@@ -127,6 +141,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()));
         return cluster;
     }
@@ -148,6 +163,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()));
         return cluster;
     }
@@ -164,6 +180,7 @@ public final class Fixtures {
                 s.waitingFor(),
                 s.bootstrap(),
                 s.plan(),
+                s.trials(),
                 sizes,
                 s.certificates(),
                 s.conditions()));

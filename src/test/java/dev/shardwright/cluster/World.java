@@ -45,6 +45,7 @@ public final class World {
 
     private final List<StatefulSet> statefulSets = new ArrayList<>();
     private final List<Pod> pods = new ArrayList<>();
+    private final List<Pod> trialPods = new ArrayList<>();
     private final List<PersistentVolumeClaim> claims = new ArrayList<>();
     private final List<PersistentVolumeClaim> terminatingClaims = new ArrayList<>();
     private final List<ConfigMap> configMaps = new ArrayList<>();
@@ -149,6 +150,11 @@ public final class World {
 
     public World pod(Pod pod) {
         pods.add(pod);
+        return this;
+    }
+
+    public World trialPod(Pod pod) {
+        trialPods.add(pod);
         return this;
     }
 
@@ -313,6 +319,7 @@ public final class World {
         return new Observation(
                 List.copyOf(statefulSets),
                 List.copyOf(pods),
+                List.copyOf(trialPods),
                 List.copyOf(claims),
                 List.copyOf(terminatingClaims),
                 List.copyOf(configMaps),

@@ -102,7 +102,7 @@ class ScriptedStoriesTest {
                         s.nodes(),
                         s.waitingFor(),
                         s.bootstrap(),
-                        List.of(),
+                        List.of(), List.of(),
                         s.autoscaling(),
                         s.certificates(),
                         s.conditions())));

@@ -29,6 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.Trials;
+import dev.shardwright.cluster.resources.Revision;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +75,16 @@ public final class KubernetesActions {
                     });
         }
         return failures;
+    }
+
+    /** Does the steps of the trials. */
+    List<ApplyFailure> runTrials(ElasticCluster cluster, Observation seen, Trials trials, String registry) {
+        Map<String, Revision> revisions = new HashMap<>();
+        Function<NodePool, Revision> wanted = pool -> revisions.computeIfAbsent(
+                pool.name(),
+                name -> Revision.of(
+                        cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)));
+        return new TrialRunner(api, caches, cluster, seen, wanted).run(trials);
     }
 
     /** Deletes one of the operator's own objects, if it exists in the version that the cache has. */

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.PoolTarget;
+import dev.shardwright.cluster.plan.Trials;
 import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
@@ -81,13 +82,16 @@ public final class PlanExecutor {
         // Pods need all of these to start. A first master node that starts before the bootstrap offer exists would not
         // use it.
         applyPrerequisites(failures, cluster, seen, plan, credentials, pools);
-        if (failures.isEmpty()) {
+        boolean podsCanStart = failures.isEmpty();
+        if (podsCanStart) {
             plan.pools().stream()
                     .filter(target -> !foreign.containsKey(target.name()))
                     .flatMap(target -> pools.statefulSet(target).stream())
                     .forEach(set -> apply(failures, cluster, seen, set));
             failures.addAll(foreign.values());
         }
+        Trials trials = podsCanStart ? plan.trials() : plan.trials().withoutSteps();
+        failures.addAll(actions.runTrials(cluster, seen, trials, registry));
         failures.addAll(services.write(cluster, seen));
         followSpec(failures, cluster, Writer.AfterPods);
         failures.addAll(budgets.write(cluster, seen, plan));
@@ -113,6 +117,7 @@ public final class PlanExecutor {
         if (!plan.mayMaintain()) {
             endRevokedLogins(cluster, credentials).ifPresent(failures::add);
         }
+        failures.addAll(actions.runTrials(cluster, seen, plan.trials().withoutSteps(), registry));
         seen.statefulSets().forEach(actions::markIgnoredRestart);
         if (hasZonesForPods(cluster, seen)) {
             apply(failures, cluster, new ClusterObjects(cluster).zones(seen.zones()));
@@ -160,7 +165,8 @@ public final class PlanExecutor {
     /** A podTemplate can contain anything: nothing is changed before the API server has accepted all in a dry run. */
     private List<ApplyFailure> dryRun(Plan plan, PoolObjects pools) {
         List<ApplyFailure> failures = new ArrayList<>();
-        for (PoolTarget target : plan.pools()) {
+        for (PoolTarget planned : plan.pools()) {
+            PoolTarget target = afterTrial(planned, plan);
             boolean overlaid =
                     target.pool().filter(p -> !p.podTemplate().isEmpty()).isPresent();
             if (overlaid) {
@@ -176,6 +182,16 @@ public final class PlanExecutor {
             }
         }
         return failures;
+    }
+
+    /** A StatefulSet gets its template only after the trial. An invalid one is reported as such before that starts. */
+    private static PoolTarget afterTrial(PoolTarget target, Plan plan) {
+        return plan.trials().starting().stream()
+                .filter(pool -> target.pool().isEmpty() && pool.name().equals(target.name()))
+                .findFirst()
+                .map(pool -> new PoolTarget(
+                        pool.name(), Optional.of(pool), Optional.empty(), target.replicas(), Optional.empty()))
+                .orElse(target);
     }
 
     private void applyPrerequisites(

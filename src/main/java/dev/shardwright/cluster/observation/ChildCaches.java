@@ -22,11 +22,13 @@ public final class ChildCaches implements Children {
     /** Creates the caches; the framework starts them. */
     public ChildCaches(EventSourceContext<ElasticCluster> context) {
         CacheTrimmer trimmer = new CacheTrimmer();
-        objects = new LabelledObjects<>(context, ElasticCluster.class, Labels.CLUSTER);
-        // StatefulSets create ControllerRevisions too, with the labels of their pods.
-        ChildObjects.kinds()
-                .forEach(kind -> objects.add(
-                        kind, kind == ControllerRevision.class ? Labels.REVISION_OF : OBJECTS, trimmer::apply));
+        objects = new LabelledObjects<>(context, ElasticCluster.class, Labels::cluster);
+        ChildObjects.kinds().forEach(kind -> objects.add(kind, selector(kind), trimmer::apply));
+    }
+
+    /** The label selector for the objects of a kind. StatefulSets create ControllerRevisions too, with the labels of their pods. */
+    public static String selector(Class<? extends HasMetadata> kind) {
+        return kind == ControllerRevision.class ? Labels.REVISION_OF : OBJECTS;
     }
 
     public List<EventSource<?, ElasticCluster>> sources() {

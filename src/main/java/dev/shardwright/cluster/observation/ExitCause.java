@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.resources.PodFiles;
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.ShortText;
@@ -58,10 +59,7 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
             return "Elasticsearch was stopped by a signal (exit code " + exitCode() + "). Check liveness probes in the"
                     + " podTemplate and the memory of the host: see kubectl describe pod " + podName();
         }
-        Matcher memory = JAVA_MEMORY_ERROR.matcher(log());
-        boolean isNamed = memory.find();
-        // The termination log can have an earlier error that the node has survived.
-        if (isNamed ? OF_HEAP.matcher(memory.group(1)).find() : exitCode() == JAVA_MEMORY) {
+        if (ranOutOfHeap()) {
             return "Elasticsearch ran out of Java heap"
                     + PodFiles.heap(pod).map(heap -> " (" + heap + ")").orElse("")
                     + ". Increase nodePools[].heap and the memory limit";
@@ -70,6 +68,12 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
                         .map(advice -> Advice.join(cause, advice))
                         .orElseGet(() -> withLog(cause)))
                 .orElseGet(this::unknown);
+    }
+
+    boolean ranOutOfHeap() {
+        Matcher memory = JAVA_MEMORY_ERROR.matcher(log());
+        // The termination log can have an earlier error that the node has survived.
+        return memory.find() ? OF_HEAP.matcher(memory.group(1)).find() : exitCode() == JAVA_MEMORY;
     }
 
     private Optional<String> cause() {
@@ -131,7 +135,7 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
     }
 
     private String logCommand() {
-        return "kubectl logs " + podName() + " -c " + container + " --previous";
+        return "kubectl logs " + podName() + " -c " + container + (TrialPod.is(pod) ? "" : " --previous");
     }
 
     private Optional<String> limit() {

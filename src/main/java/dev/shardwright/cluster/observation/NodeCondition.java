@@ -230,7 +230,7 @@ public record NodeCondition(State state, String message) {
                 .findFirst();
     }
 
-    private static Optional<String> failure(Pod pod, ContainerStatus status) {
+    static Optional<String> failure(Pod pod, ContainerStatus status) {
         ContainerState state = status.getState();
         if (state == null) {
             return Optional.empty();
@@ -282,7 +282,7 @@ public record NodeCondition(State state, String message) {
         return conditions == null ? List.of() : conditions;
     }
 
-    private static List<ContainerStatus> statuses(Pod pod, boolean init) {
+    static List<ContainerStatus> statuses(Pod pod, boolean init) {
         if (pod.getStatus() == null) {
             return List.of();
         }

@@ -120,7 +120,7 @@ public final class ObjectEvents {
         String namespace = event.getMetadata().getNamespace();
         return Optional.ofNullable(event.getInvolvedObject().getName())
                 .flatMap(name -> caches.get(kind, namespace, name))
-                .flatMap(object -> Labels.label(object, Labels.CLUSTER))
+                .flatMap(Labels::cluster)
                 .map(cluster -> Set.of(new ResourceID(cluster, namespace)))
                 .orElse(Set.of());
     }

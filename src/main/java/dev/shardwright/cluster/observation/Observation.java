@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *
  * @param statefulSets the StatefulSets that this resource owns
  * @param pods the pods of these StatefulSets, and pods whose StatefulSet was deleted without them
+  * @param trialPods the trial pods with the label of this cluster, unless another resource owns them
  * @param claims the volume claims with the name of this cluster, whoever created them
  * @param terminatingClaims volume claims that are being deleted, or that will be deleted with an earlier resource of this name
  * @param configMaps the ConfigMaps that this resource owns
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
 public record Observation(
         List<StatefulSet> statefulSets,
         List<Pod> pods,
+        List<Pod> trialPods,
         List<PersistentVolumeClaim> claims,
         List<PersistentVolumeClaim> terminatingClaims,
         List<ConfigMap> configMaps,
@@ -61,7 +63,7 @@ public record Observation(
         Optional<UpgradeReading> upgrade,
         Map<String, List<ObjectEvent>> events) {
 
-    /** An observation without events and without hosts of volumes. */
+    /** An observation without trial pods, without events and without hosts of volumes. */
     public Observation(
             List<StatefulSet> statefulSets,
             List<Pod> pods,
@@ -79,6 +81,7 @@ public record Observation(
         this(
                 statefulSets,
                 pods,
+                List.of(),
                 claims,
                 terminatingClaims,
                 configMaps,
@@ -103,9 +106,19 @@ public record Observation(
     public record CreationFailure(Instant since, String message) {}
 
     public Observation with(OptionalInt generation, Optional<SecureSettingsChange> change) {
+        return with(elasticsearch, generation, change);
+    }
+
+    /** The same observation with other facts from Elasticsearch. */
+    public Observation with(ElasticsearchFacts facts) {
+        return with(facts, secureSettings, secureSettingsChange);
+    }
+
+    private Observation with(ElasticsearchFacts facts, OptionalInt generation, Optional<SecureSettingsChange> change) {
         return new Observation(
                 statefulSets,
                 pods,
+                trialPods,
                 claims,
                 terminatingClaims,
                 configMaps,
@@ -113,7 +126,7 @@ public record Observation(
                 userSecrets,
                 zones,
                 volumeHosts,
-                elasticsearch,
+                facts,
                 generation,
                 change,
                 creationFailures,

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;
@@ -42,7 +43,12 @@ public final class Observer {
         // Pods of a deleted resource with the same name may still exist.
         Set<String> sets =
                 statefulSets.stream().map(s -> s.getMetadata().getUid()).collect(Collectors.toSet());
-        List<Pod> pods = children.list(Pod.class, cluster).stream()
+        List<Pod> labelled = children.list(Pod.class, cluster);
+        List<Pod> trialPods = labelled.stream()
+                .filter(TrialPod::is)
+                .filter(p -> Ownership.by(cluster, p) || p.getMetadata().getOwnerReferences().isEmpty())
+                .toList();
+        List<Pod> pods = labelled.stream()
                 .filter(p -> p.getMetadata().getOwnerReferences().stream().anyMatch(o -> sets.contains(o.getUid()))
                         || isOrphaned(cluster, p))
                 .map(this::asExpected)
@@ -55,6 +61,7 @@ public final class Observer {
         return new Observation(
                 statefulSets,
                 pods,
+                trialPods,
                 claims.stream().filter(c -> !isTerminating(c, sets)).toList(),
                 claims.stream().filter(c -> isTerminating(c, sets)).toList(),
                 own(ConfigMap.class, cluster),
@@ -67,7 +74,7 @@ public final class Observer {
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
                 externalState.upgrade(cluster),
-                externalState.events(Stream.<HasMetadata>concat(pods.stream(), claims.stream())
+                externalState.events(Stream.of(pods, trialPods, claims).<HasMetadata>flatMap(List::stream)
                         .toList()));
     }
 

@@ -87,7 +87,7 @@ final class NodePlanner {
     }
 
     /** Removals first: pool by pool, highest number first, master nodes last. Then restarts. */
-    private static Comparator<NodeView> order(PlanContext s) {
+    static Comparator<NodeView> order(PlanContext s) {
         Comparator<NodeView> downwards = Comparator.comparing(NodeView::pool)
                 .thenComparing(Comparator.comparing(NodeView::ordinal).reversed());
         Comparator<NodeView> leaving =

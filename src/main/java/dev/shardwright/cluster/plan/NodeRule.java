@@ -24,6 +24,9 @@ public enum NodeRule {
     /** spec.takeover must be absent. */
     TakeoverInProgress(Set.of(Restart), TakeoverRules::takeoverInProgress),
 
+    /** The trials of all changed pod templates must have passed, or be impossible. */
+    TrialNotPassed(Set.of(Create, Restart, Remove), TrialPlanner::trialNotPassed),
+
     /** There must be fewer than update.maxSurge nodes above the required number; else an old node is removed first. */
     MaxSurgeReached(Set.of(Create), GeneralRules::maxSurgeReached),
     /** The cluster must have formed and its UUID must be recorded. */
@@ -121,6 +124,7 @@ public enum NodeRule {
             case Paused,
                     Stalled,
                     VolumeNotMoved,
+                    TrialNotPassed,
                     MaxSurgeReached,
                     ClusterNotFormed,
                     HigherOrdinalNotDraining,

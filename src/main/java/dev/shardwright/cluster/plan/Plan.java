@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param bootstrap the state of the cluster formation
  * @param pools the number of nodes that each pool may have now
  * @param nodes one intent for each node
+  * @param trials the trials of changed pod templates
  * @param actions steps after the objects were applied, in order
  * @param elasticsearchSteps changes of the Elasticsearch cluster, in order
  * @param problems why the operator changes nothing; empty if there are none
@@ -35,6 +37,7 @@ public record Plan(
         BootstrapDecision bootstrap,
         List<PoolTarget> pools,
         List<NodePlan> nodes,
+        Trials trials,
         List<KubernetesAction> actions,
         List<ElasticsearchStep> elasticsearchSteps,
         List<Problem> problems,
@@ -78,6 +81,7 @@ public record Plan(
         return bootstrap.isOver()
                 && !takesOver
                 && actions.isEmpty()
+                && trials.obsolete().isEmpty()
                 && elasticsearchSteps.isEmpty()
                 && nodes.stream()
                         .allMatch(n -> n.isDone()
@@ -88,7 +92,8 @@ public record Plan(
 
     /** Whether nodes must change, but the operator may change nothing until a user does something, and all nodes run. */
     public boolean waitsForUser() {
-        return !mayAct()
+        boolean failedTrial = !trials.in(TrialStatus.State.Failed).isEmpty() && elasticsearchSteps.isEmpty();
+        return (!mayAct() || failedTrial)
                 && bootstrap.isOver()
                 && nodes.stream().allMatch(n -> n.state() == NodeCondition.State.Member)
                 && nodes.stream().anyMatch(n -> n.intent() != NodePlanStatus.Intent.Keep);
@@ -120,7 +125,8 @@ public record Plan(
                 .filter(n -> n.state() != NodeCondition.State.Member && n.state() != NodeCondition.State.Leaving)
                 .flatMap(n -> n.view().pod().stream())
                 .flatMap(StuckPods::deadlines);
-        return Stream.of(refusals, pods, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen))
+        Stream<Instant> ofTrials = trials.all().stream().flatMap(trial -> trial.deadlines().stream());
+        return Stream.of(refusals, pods, ofTrials, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen))
                 .flatMap(moments -> moments);
     }
 }

@@ -34,6 +34,7 @@ final class PlanContext {
     private final BootstrapDecision bootstrap;
     private final List<Problem> problems;
     private final Map<String, NodeView> nodes = new LinkedHashMap<>();
+    private final Trials trials;
     private final Instant now;
     private final Optional<Known> facts;
     private final ShardTable shards;
@@ -43,6 +44,7 @@ final class PlanContext {
     private TierRemoval tierRemoval; // computed when needed
     private List<List<String>> rolesInTiers; // computed when needed
 
+    /** A context without trials. */
     PlanContext(
             ElasticCluster cluster,
             Observation seen,
@@ -51,6 +53,19 @@ final class PlanContext {
             List<Problem> problems,
             List<NodeView> nodes,
             Instant now) {
+        this(cluster, seen, revisions, bootstrap, problems, nodes, Trials.NONE, now);
+    }
+
+    PlanContext(
+            ElasticCluster cluster,
+            Observation seen,
+            Map<String, String> revisions,
+            BootstrapDecision bootstrap,
+            List<Problem> problems,
+            List<NodeView> nodes,
+            Trials trials,
+            Instant now) {
+        this.trials = trials;
         this.cluster = cluster;
         this.seen = seen;
         this.revisions = revisions;
@@ -94,6 +109,10 @@ final class PlanContext {
     /** All nodes that exist or should exist, with their intents. */
     Collection<NodeView> nodes() {
         return nodes.values();
+    }
+
+    Trials trials() {
+        return trials;
     }
 
     Instant now() {

@@ -1,6 +1,9 @@
 package dev.shardwright.cluster.plan;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.observation.Observation;
@@ -52,7 +55,13 @@ public final class Planner {
         boolean mayAct = mayGrow && problems.isEmpty();
 
         List<NodeView> inventory = NodeInventory.of(cluster, seen, revisions, now);
-        PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, now);
+        // The check before an upgrade is repeated while the trial runs, and must not end it.
+        boolean tries = mayGrow
+                && problems.stream().allMatch(problem -> problem.reason() == ConditionReason.CheckingUpgrade)
+                && hasTrials(cluster, bootstrap)
+                && !off.contains(NodeRule.TrialNotPassed);
+        Trials trials = tries ? TrialPlanner.plan(cluster, seen, revisions, inventory, now) : TrialPlanner.none(seen);
+        PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, now);
         // During a takeover, each node must be able to go back as it came, and the cluster settings belong to others.
         boolean mayChange = mayAct && !s.takesOver();
         List<VolumeReplacement> replacements = mayChange
@@ -89,6 +98,7 @@ public final class Planner {
                 bootstrap,
                 PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),
                 nodes,
+                mayAct ? trials : trials.withoutSteps(),
                 List.copyOf(actions),
                 List.copyOf(steps),
                 List.copyOf(problems),
@@ -100,6 +110,11 @@ public final class Planner {
                 isReadOnly(seen),
                 EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),
                 EvictionRule.down(s));
+    }
+
+    private static boolean hasTrials(ElasticCluster cluster, BootstrapDecision bootstrap) {
+        ElasticClusterSpec spec = cluster.getSpec();
+        return spec.update().trial() != TrialPolicy.Never && bootstrap.isOver() && !spec.hibernate() && !spec.takesOver();
     }
 
     /** Only a complete reading ends a change, because it also shows the capacity of the cluster. */
@@ -125,7 +140,7 @@ public final class Planner {
                 .collect(Collectors.toSet());
     }
 
-    private static Set<NodeRule> ignored(ElasticCluster cluster, Set<NodeRule> off) {
+    static Set<NodeRule> ignored(ElasticCluster cluster, Set<NodeRule> off) {
         Stream<NodeRule> inSpec = cluster.getSpec().update().ignoreRules().stream()
                 .filter(rule -> rule != OverridableRule.UpgradeBlocked) // of no single node, see UpgradeRule
                 .map(rule -> NodeRule.valueOf(rule.name()));

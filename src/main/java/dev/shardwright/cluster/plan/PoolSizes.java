@@ -49,8 +49,12 @@ public final class PoolSizes {
             Optional<Integer> existing = existing(pool.name(), cluster, s.seen());
             boolean first = s.seen().statefulSets().isEmpty() || mayElect(pool, s);
             int more = Math.max(0, TakeoverRules.startable(pool, s) - existing.orElse(0));
+            boolean onTrial = s.trials().holds(pool.name());
             int allowed = first ? more : Math.clamp(room, 0, more);
-            boolean held = isHeld(pool, s);
+            if (onTrial) {
+                allowed = 0;
+            }
+            boolean held = onTrial || isHeld(pool, s);
             if (held && s.seen().statefulSet(pool.name()).isEmpty()) {
                 continue;
             }

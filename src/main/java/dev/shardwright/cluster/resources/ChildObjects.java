@@ -33,6 +33,10 @@ public final class ChildObjects {
     private static final List<ChildObject<?>> ALL = List.of(
             planned(StatefulSet.class, Names.statefulSet(CLUSTER, POOL), "The nodes of a pool"),
             kubernetes(Pod.class, NODE, "A node"),
+            planned(
+                    Pod.class,
+                    Names.trialPod(CLUSTER, POOL),
+                    "The [trial](changing-a-cluster.md#the-trial) of a changed pod template. It is no node"),
             kubernetes(
                     PersistentVolumeClaim.class,
                     Names.claim(NODE),

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.pods.YmlSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The elasticsearch.yml of a pool: the entries of the user, then those of the operator, which the user cannot set. */
@@ -12,12 +13,17 @@ public final class ElasticsearchYml {
     private ElasticsearchYml() {}
 
     public static String of(ElasticCluster cluster, NodePool pool) {
+        return YmlSettings.write(settings(cluster, pool));
+    }
+
+    /** The entries of the file, with dots in their names. */
+    static Map<String, Object> settings(ElasticCluster cluster, NodePool pool) {
         TreeMap<String, Object> settings = new TreeMap<>();
         settings.putAll(YmlSettings.flatten(cluster.getSpec().config()));
         settings.putAll(YmlSettings.flatten(pool.config()));
         HostAttribute.addTo(settings, pool);
         settings.putAll(OwnedSettings.values(cluster, pool));
-        return YmlSettings.write(settings);
+        return settings;
     }
 
     /** The roles in a file that this class created; none if it is not valid. */

@@ -27,8 +27,8 @@ public final class PodFiles {
     /** The maximum size of elasticsearch.yml. Kubernetes allows 256 KiB for all annotations of a pod. */
     public static final int MOST_KIBIBYTES = 224;
 
-    private static final String SETTINGS = "elasticsearch.yml";
-    private static final String HEAP = "heap.options";
+    static final String SETTINGS = "elasticsearch.yml";
+    static final String HEAP  = "heap.options";
     private static final Pattern LARGEST_HEAP = Pattern.compile("-Xmx(\\d+)m");
     private static final Pattern INDEX_SETTING = Pattern.compile("(?m)^\"(index\\.[^\"]*)\": ");
     private static final String PREPARE = PodScript.read("prepare.sh");
@@ -44,7 +44,7 @@ public final class PodFiles {
         SortedMap<String, String> files = new TreeMap<>();
         files.put(SETTINGS, ElasticsearchYml.of(cluster, pool));
         long heap = Heap.mebibytes(pool).orElseThrow(() -> new IllegalArgumentException("heap of " + pool.name()));
-        files.put(HEAP, "-Xms" + heap + "m\n-Xmx" + heap + "m\n");
+        files.put(HEAP, heapOptions(heap));
         if (SeedHosts.areInFile(pool)) {
             files.put(SeedHosts.FILE, SeedHosts.address(cluster) + "\n");
         }
@@ -69,6 +69,10 @@ public final class PodFiles {
         }
         NativeRealm.settings(cluster, pool).ifPresent(settings -> files.put("native-realm.yml", settings));
         return files;
+    }
+
+    static String heapOptions(long mebibytes) {
+        return "-Xms" + mebibytes + "m\n-Xmx" + mebibytes + "m\n";
     }
 
     /** The size of the elasticsearch.yml of a pool, rounded up. */

@@ -32,6 +32,8 @@ public final class EventReport {
         changedConditions(before.map(ElasticClusterStatus::conditions).orElse(List.of()), after.conditions())
                 .forEach(condition ->
                         events.write(cluster, type(condition), condition::getReason, condition.getMessage(), now));
+        TrialReport.skipped(before.map(ElasticClusterStatus::trials).orElse(List.of()), after.trials())
+                .forEach(message -> events.write(cluster, EventWriter.Type.Warning, TrialReport.SKIPPED, message, now));
         scaled(before.map(ElasticClusterStatus::autoscaling).orElse(List.of()), after.autoscaling())
                 .forEach(e -> events.write(
                         cluster,

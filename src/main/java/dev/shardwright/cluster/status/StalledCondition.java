@@ -88,6 +88,10 @@ final class StalledCondition {
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
+        Optional<Problem> failedTrial = TrialReport.failure(report.plan().trials().toStatus());
+        if (failedTrial.isPresent()) {
+            return failedTrial;
+        }
         Optional<Problem> refusedStep = FailedStep.problem(report.seen(), report.plan());
         if (refusedStep.isPresent()) {
             return refusedStep;

@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.TrialStatus;
 import dev.shardwright.kubernetes.status.StatusGate;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -46,6 +47,9 @@ public final class StatusPace {
                 status.health(),
                 status.clusterUUID(),
                 status.bootstrap(),
+                status.trials().stream()
+                        .filter(trial -> trial.state() == TrialStatus.State.Skipped)
+                        .toList(),
                 status.autoscaling().stream()
                         .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
                         .toList(),

@@ -66,6 +66,7 @@ public final class StatusReport {
                 waitingFor(report, plan, stalled).orElse(null),
                 bootstrap(report, before.map(ElasticClusterStatus::bootstrap)),
                 plan,
+                report.plan().trials().toStatus(),
                 report.sizes(),
                 report.credentials().certificates(),
                 conditions(report, stalled));

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,6 +60,16 @@ public final class ClientKubernetesApi implements KubernetesApi {
     public void dryRun(HasMetadata object) {
         client.resource(object).dryRun().patch(ServerSideApply.FORCED);
         pods.check(object);
+    }
+
+    @Override
+    public void dryRunCreation(HasMetadata object) {
+        client.resource(object).dryRun().create();
+    }
+
+    @Override
+    public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+        return client.resources(kind).inNamespace(namespace).list().getItems();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.shardwright.kubernetes.apply;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,6 +44,12 @@ public interface KubernetesApi {
 
     /** Asks the API server in a dry run whether it accepts the object. */
     void dryRun(HasMetadata object);
+
+    /** Asks the API server in a dry run whether it would create the object. */
+    void dryRunCreation(HasMetadata object);
+
+    /** Reads all objects of a kind in a namespace, also those of others. */
+    <T extends HasMetadata> List<T> list(Class<T> kind, String namespace);
 
     /** Reads the object with the same kind, namespace and name from the API server. */
     <T extends HasMetadata> Optional<T> read(T like);

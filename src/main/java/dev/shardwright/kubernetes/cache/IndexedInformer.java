@@ -1,6 +1,6 @@
 package dev.shardwright.kubernetes.cache;
 
-import dev.shardwright.kubernetes.Labels;
+import java.util.function.Function;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
  * @param <P> the resource
  */
 final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extends InformerEventSource<T, P> {
-    private final String label;
+    private final Function<HasMetadata, Optional<String>> label;
     private final Map<ResourceID, Set<String>> names = new ConcurrentHashMap<>();
 
-    IndexedInformer(InformerEventSourceConfiguration.Builder<T> informer, EventSourceContext<P> context, String label) {
+    IndexedInformer(InformerEventSourceConfiguration.Builder<T> informer, EventSourceContext<P> context, Function<HasMetadata, Optional<String>> label) {
         super(
                 informer.withSecondaryToPrimaryMapper(
                                 object -> owner(object, label).stream().collect(Collectors.toSet()))
@@ -42,7 +42,7 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
         return names.getOrDefault(ResourceID.fromResource(resource), Set.of()).stream()
                 .map(name -> get(new ResourceID(name, owner.getNamespace())))
                 .flatMap(Optional::stream)
-                .filter(object -> Labels.label(object, label).equals(Optional.of(owner.getName())))
+                .filter(object -> label.apply(object).equals(Optional.of(owner.getName())))
                 .toList();
     }
 
@@ -97,8 +97,8 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
     }
 
     /** By label and not by owner: volume claims are kept without their owner, and other objects own the pods. */
-    private static Optional<ResourceID> owner(HasMetadata object, String label) {
-        return Labels.label(object, label)
+    private static Optional<ResourceID> owner(HasMetadata object, Function<HasMetadata, Optional<String>> label) {
+        return label.apply(object)
                 .map(name -> new ResourceID(name, object.getMetadata().getNamespace()));
     }
 }

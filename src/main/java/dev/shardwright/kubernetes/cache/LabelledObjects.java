@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import dev.shardwright.kubernetes.Labels;
 
 /**
  * The caches of the objects that belong to resources of one kind: one informer for each kind of object. A label of the
@@ -21,10 +23,15 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
     private final Map<Class<?>, IndexedInformer<?, P>> sources = new LinkedHashMap<>();
     private final EventSourceContext<P> context;
     private final Class<P> primary;
-    private final String label;
+    private final Function<HasMetadata, Optional<String>> label;
 
     /** @param label the label with the name of the resource */
     public LabelledObjects(EventSourceContext<P> context, Class<P> primary, String label) {
+        this(context, primary, object -> Labels.label(object, label));
+    }
+
+    /** @param label reads the name of the resource from the labels of an object */
+    public LabelledObjects(EventSourceContext<P> context, Class<P> primary, Function<HasMetadata, Optional<String>> label) {
         this.context = context;
         this.primary = primary;
         this.label = label;

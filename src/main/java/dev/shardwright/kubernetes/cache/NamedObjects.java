@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import dev.shardwright.kubernetes.Names;
 
 /**
  * The Secrets or ConfigMaps in the specs of resources. There is one watch for each object, by name, so the operator does not store
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * resources that name this object.
  */
 public class NamedObjects<T extends HasMetadata> implements AutoCloseable {
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]*[a-z0-9])?");
+    
 
     private final Function<ResourceID, Resource<T>> resource;
     private final Consumer<ResourceID> onChange;
@@ -96,8 +96,8 @@ public class NamedObjects<T extends HasMetadata> implements AutoCloseable {
 
     /** Adds a user to a watch, without starting it. The client does not repeat a failed start, so it is replaced. */
     private Optional<Watched<T>> register(ResourceID user, String name) {
-        if (!NAME.matcher(name).matches()) {
-            return Optional.empty(); // There is no such object, and the API server refuses to look for it.
+        if (!Names.canExist(name)) {
+            return Optional.empty();
         }
         ResourceID key = key(user, name);
         Watched<T> w = watched.get(key);

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +27,16 @@ public class NoKubernetes implements KubernetesApi {
     public <T extends HasMetadata> T patchMetadata(
             T object, Map<String, String> labels, Map<String, String> annotations) {
         throw unexpected("patchMetadata");
+    }
+
+    @Override
+    public void dryRunCreation(HasMetadata object) {
+        throw unexpected("dryRunCreation");
+    }
+
+    @Override
+    public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+        throw unexpected("list");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.shardwright.simulation.kubernetes;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -71,6 +72,17 @@ public final class SimKubernetes implements KubernetesApi {
         trace.log("operator", effect);
         interruptions.after(effect);
         return written;
+    }
+
+    @Override
+    public void dryRunCreation(HasMetadata object) {
+        interruptions.before("dry run " + ApiFault.name(object));
+    }
+
+    @Override
+    public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+        interruptions.before("list " + kind.getSimpleName());
+        return store.list(kind);
     }
 
     @Override

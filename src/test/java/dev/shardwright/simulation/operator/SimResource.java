@@ -3,6 +3,8 @@ package dev.shardwright.simulation.operator;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.TrialPolicy;
+import dev.shardwright.cluster.Fixtures;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
@@ -16,10 +18,13 @@ public final class SimResource {
     public static final String NAME = "es";
 
     private Map<String, String> annotations = Map.of();
+    private final boolean hasTrials;
     private int copies;
     private ElasticCluster live;
 
+    /** If the first spec does not ask for trials, no later one has them. */
     public SimResource(ElasticClusterSpec spec) {
+        hasTrials = spec.update().trial() == TrialPolicy.Auto;
         live = make(1, spec, null);
     }
 
@@ -90,7 +95,7 @@ public final class SimResource {
                 .withAnnotations(annotations)
                 .withGeneration(generation)
                 .build());
-        cluster.setSpec(spec);
+        cluster.setSpec(hasTrials ? spec : Fixtures.withoutTrials(spec));
         cluster.setStatus(status);
         return cluster;
     }

@@ -5,6 +5,7 @@ import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.kubernetes.ObjectStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,16 @@ final class UnlabelledObjects implements KubernetesApi {
     @Override
     public <T extends HasMetadata> T create(T object) {
         return api.create(object);
+    }
+
+    @Override
+    public void dryRunCreation(HasMetadata object) {
+        api.dryRunCreation(object);
+    }
+
+    @Override
+    public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+        return api.list(kind, namespace);
     }
 
     @Override

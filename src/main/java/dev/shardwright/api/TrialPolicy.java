@@ -1,0 +1,9 @@
+package dev.shardwright.api;
+
+/** Whether a changed pod template is tried before a running node stops for it. */
+public enum TrialPolicy {
+    /** A trial pod is started if the template has not run before. */
+    Auto,
+    /** Nodes restart without a trial. */
+    Never
+}

@@ -1,0 +1,308 @@
+package dev.shardwright.cluster.actions;
+
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.Trials;
+import dev.shardwright.cluster.plan.Trials.Step;
+import dev.shardwright.cluster.plan.Trials.Trial;
+import dev.shardwright.cluster.resources.ExclusiveNeeds;
+import dev.shardwright.cluster.resources.ImageName;
+import dev.shardwright.cluster.resources.NodePod;
+import dev.shardwright.cluster.resources.Revision;
+import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.cluster.resources.TrialRecord;
+import dev.shardwright.cluster.resources.TrialRecord.Result;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
+import dev.shardwright.kubernetes.cache.Children;
+import dev.shardwright.kubernetes.errors.ApiErrors;
+import dev.shardwright.kubernetes.errors.ApplyFailure;
+import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.kubernetes.pods.PodReferences;
+import dev.shardwright.kubernetes.pods.QuotaUsage.Replacement;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Does the steps of the trials of one cluster in one reconcile. Each step can be repeated. */
+final class TrialRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(TrialRunner.class);
+
+    private final KubernetesApi api;
+    private final Children caches;
+    private final ElasticCluster cluster;
+    private final Observation seen;
+    private final Function<NodePool, Revision> revisions;
+    
+
+    /** @param revisions gives the revision that the spec requires for a pool */
+    TrialRunner(
+            KubernetesApi api,
+            Children caches,
+            ElasticCluster cluster,
+            Observation seen,
+            Function<NodePool, Revision> revisions) {
+        this.api = api;
+        this.caches = caches;
+        this.cluster = cluster;
+        this.seen = seen;
+        this.revisions = revisions;
+        
+    }
+
+    /** A pod is deleted only after its result was stored. Returns the request that failed. */
+    List<ApplyFailure> run(Trials trials) {
+        try {
+            Map<NodePool, Step.Start> starts = new LinkedHashMap<>();
+            for (Trial trial : trials.all()) {
+                switch (trial.step().orElse(null)) {
+                    case Step.Start start -> starts.put(trial.pool(), start);
+                    case Step.Finish(var after) -> store(trial.pool(), after);
+                    case Step.Reconsider(var before) -> reconsider(trial.pool(), before);
+                    case null -> {}
+                }
+            }
+            if (!starts.isEmpty()) {
+                start(starts, trials);
+            }
+            trials.obsolete().forEach(this::delete);
+            return List.of();
+        } catch (KubernetesClientException e) {
+            return List.of(ApiErrors.failure("the trial", e));
+        }
+    }
+
+    /** All pools are checked before the first trial pod uses a part of a quota. */
+    private void start(Map<NodePool, Step.Start> starts, Trials trials) {
+        List<Replacement> replacements = new ArrayList<>();
+        trials.all().forEach(trial -> replacement(trial.pool()).ifPresent(replacements::add));
+        List<NodePool> admitted = new ArrayList<>();
+        starts.forEach((pool, start) -> {
+            Optional<String> refusal = new Admission(api)
+                    .refusal(nodePod(pool), runningPod(pool), replacements)
+                    .or(() -> missingClaim(pool));
+            if (refusal.isPresent()) {
+                finish(pool, start, State.Failed, refusal.get());
+            } else if (start.needsPod()) {
+                admitted.add(pool);
+            } else {
+                finish(pool, start, State.Passed, "");
+            }
+        });
+        for (NodePool pool : admitted) {
+            Step.Start start = starts.get(pool);
+            Optional<String> obstacle = create(pool);
+            if (obstacle.isPresent()) {
+                finish(pool, start, State.Skipped, obstacle.get());
+            } else if (lastResult(pool, start).filter(last -> !last.hasFailedInPod()).isPresent()) {
+                store(pool, start.before().withoutResult());
+            }
+        }
+    }
+
+    /** Creates the trial pod. Returns why there can be none. */
+    private Optional<String> create(NodePool pool) {
+        Pod node = nodePod(pool);
+        Optional<String> need = ExclusiveNeeds.of(node.getSpec(), name -> read(new PersistentVolumeClaim(), name));
+        if (need.isPresent()) {
+            return Optional.of("each pod needs " + need.get());
+        }
+        Pod trial = TrialPod.of(
+                cluster, pool, node, new TrialPod.Circumstances(selectorKeys(), mayHaveOtherVersion(pool), inputs(node)));
+        try {
+            caches.remember(Pod.class, api.create(trial), Optional.empty());
+            LOG.info("created {} in {}", Names.withKind(trial), namespace());
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            if (ApiErrors.isConflict(e) && api.read(trial).filter(pod -> !TrialPod.is(pod)).isPresent()) {
+                return Optional.of("another pod has the name " + trial.getMetadata().getName());
+            }
+            if (!Rejection.is(e)) {
+                throw e;
+            }
+            return Optional.of(
+                    Admission.isNotPermitted(Rejection.message(e))
+                            ? "the operator may not create pods. To allow trials, apply the role of this release"
+                            : "Kubernetes refuses the trial pod: " + Admission.cause(Rejection.message(e)));
+        }
+    }
+
+    private void reconsider(NodePool pool, TrialRecord before) {
+        if (!inputs(nodePod(pool)).equals(before.last().inputs())) {
+            seen.trialPods().stream()
+                    .filter(pod -> pod.getMetadata().getUid().equals(before.last().pod()))
+                    .forEach(this::delete);
+            store(pool, before.withoutResult());
+        }
+    }
+
+    /** A refusal is checked again in each reconcile, and is stored only if it has changed. */
+    private void finish(NodePool pool, Step.Start start, State state, String message) {
+        boolean isKnown = lastResult(pool, start)
+                .filter(last -> last.state() == state && last.message().equals(message))
+                .isPresent();
+        if (!isKnown) {
+            String revision = revisions.apply(pool).hash();
+            store(pool, start.before().with(Result.withoutPod(revision, state, message, start.at())));
+        }
+    }
+
+    private Optional<Result> lastResult(NodePool pool, Step.Start start) {
+        return start.before().resultOf(revisions.apply(pool).hash());
+    }
+
+    /** This reconcile may have written the StatefulSet, so the cache can have a later version than the observation. */
+    private void store(NodePool pool, TrialRecord record) {
+        String name = Names.statefulSet(cluster.getMetadata().getName(), pool.name());
+        Optional<StatefulSet> set = caches.own(StatefulSet.class, cluster, name);
+        if (set.isPresent()) {
+            StatefulSet patched = api.patchMetadata(set.get(), Map.of(), Map.of(Labels.TRIALS, record.text()));
+            caches.remember(StatefulSet.class, patched, set);
+        }
+    }
+
+    /** If the pod has changed in the meantime, that causes another reconcile. */
+    private void delete(Pod pod) {
+        if (pod.getMetadata().getDeletionTimestamp() != null) {
+            return;
+        }
+        try {
+            api.delete(pod);
+        } catch (KubernetesClientException e) {
+            if (!ApiErrors.isOutdated(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private Pod nodePod(NodePool pool) {
+        return nodePod(pool, revisions.apply(pool));
+    }
+
+    private Pod nodePod(NodePool pool, Revision revision) {
+        return NodePod.of(cluster, pool, revision, seen.statefulSet(pool.name()).orElseThrow());
+    }
+
+    private List<Pod> pods(NodePool pool) {
+        return seen.pods().stream()
+                .filter(pod -> Labels.pool(pod).equals(pool.name()))
+                .toList();
+    }
+
+    /** The pod that the template of a ready node gives. */
+    private Optional<Pod> runningPod(NodePool pool) {
+        for (Pod pod : pods(pool)) {
+            String hash = Observation.revisionOf(pod);
+            Optional<Revision> revision =
+                    seen.frozenTemplate(cluster, pool.name(), hash).map(template -> new Revision(hash, template));
+            if (revision.isPresent() && NodeCondition.of(pod).state() == NodeCondition.State.Member) {
+                return Optional.of(nodePod(pool, revision.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The cached pods have no resources. A pod from the API server also has what admission has added to it. */
+    private Optional<Replacement> replacement(NodePool pool) {
+        List<Pod> pods = pods(pool);
+        if (pods.isEmpty()) {
+            return Optional.empty();
+        }
+        return api.read(pods.getFirst())
+                .map(existing -> new Replacement(
+                        pods.size(),
+                        existing.getSpec(),
+                        pool.replicas(),
+                        revisions.apply(pool).template().getSpec()));
+    }
+
+    private Optional<String> missingClaim(NodePool pool) {
+        return ExclusiveNeeds.claims(nodePod(pool).getSpec()).stream()
+                .filter(name -> read(new PersistentVolumeClaim(), name).isEmpty())
+                .findFirst()
+                .map(name -> Advice.after("persistentvolumeclaim \"" + name + "\" not found"));
+    }
+
+    /** A pair of an own image and a version that the pool already has blocks no other change. */
+    private boolean mayHaveOtherVersion(NodePool pool) {
+        Optional<String> image = ImageName.ownOf(cluster.getSpec(), pool);
+        return image.isPresent()
+                && pods(pool).stream()
+                        .noneMatch(pod -> image.equals(ImageName.in(pod.getSpec()))
+                                && cluster.getSpec().version().equals(Observation.versionOf(pod.getMetadata())));
+    }
+
+    private Set<String> selectorKeys() {
+        Set<String> keys = new HashSet<>();
+        for (Service service : api.list(Service.class, namespace())) {
+            if (service.getSpec().getSelector() != null) {
+                keys.addAll(service.getSpec().getSelector().keySet());
+            }
+        }
+        for (PodDisruptionBudget budget : api.list(PodDisruptionBudget.class, namespace())) {
+            LabelSelector selector = budget.getSpec().getSelector();
+            if (selector != null) {
+                keys.addAll(selector.getMatchLabels().keySet());
+                each(selector.getMatchExpressions()).forEach(expression -> keys.add(expression.getKey()));
+            }
+        }
+        return keys;
+    }
+
+    /** Changes with each Secret and ConfigMap of a pod. The operator's file realm changes with each user, and is left out. */
+    private String inputs(Pod node) {
+        PodReferences references = PodReferences.of(node.getSpec());
+        references.secrets().remove(Names.fileRealm(cluster.getMetadata().getName()));
+        List<String> versions = new ArrayList<>();
+        references.secrets().forEach(name -> versions.add(version(Secret.class, new Secret(), name)));
+        references.configMaps().forEach(name -> versions.add(version(ConfigMap.class, new ConfigMap(), name)));
+        return Digest.shortOf(versions);
+    }
+
+    private <T extends HasMetadata> String version(Class<T> kind, T empty, String name) {
+        return caches.get(kind, namespace(), name)
+                .or(() -> read(empty, name))
+                .map(object -> object.getMetadata().getResourceVersion())
+                .orElse("missing");
+    }
+
+    private <T extends HasMetadata> Optional<T> read(T empty, String name) {
+        if (!Names.canExist(name)) {
+            return Optional.empty();
+        }
+        empty.setMetadata(
+                new ObjectMetaBuilder().withNamespace(namespace()).withName(name).build());
+        return api.read(empty);
+    }
+
+    private String namespace() {
+        return cluster.getMetadata().getNamespace();
+    }
+}

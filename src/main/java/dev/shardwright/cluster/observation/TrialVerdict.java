@@ -1,0 +1,155 @@
+package dev.shardwright.cluster.observation;
+
+import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a trial pod shows about its template. It is Skipped only if the obstacle is one that a node would not have, or
+ * that has nothing to do with the template. Every other pod in which Elasticsearch does not start has failed.
+ *
+ * @param message what the pod waits for, or the cause and what to do
+ * @param staysUseful whether a failed pod may still start, or the message refers to its log
+ */
+public record TrialVerdict(State state, String message, boolean staysUseful) {
+    private static final Duration SCHEDULING = Duration.ofMinutes(1);
+
+    /** A registry can be busy for a moment. */
+    private static final Duration PULLING = Duration.ofMinutes(1);
+
+    /** A tool that applies several files can create a Secret or a ConfigMap after it has changed the cluster. */
+    private static final Duration MISSING_OBJECT = Duration.ofSeconds(10);
+
+    private static final Pattern MISSING =
+            Pattern.compile("(secret|configmap) \"[^\"]*\" not found|couldn't find key|references non-existent");
+
+    /** The verdict on a pod that is not being deleted. */
+    public static TrialVerdict of(Pod pod, Observation seen, Instant now) {
+        Duration age = Duration.between(Timestamps.created(pod), now);
+        if (hasBooted(pod)) {
+            return new TrialVerdict(State.Passed, "Elasticsearch has started in the trial pod", false);
+        }
+        if (lacksRoomOnItsHost(pod)) {
+            return skipped("the host of the trial pod has no room for it: " + pod.getStatus().getMessage());
+        }
+        for (ContainerStatus container : tried(pod)) {
+            Optional<ContainerStateTerminated> end = Optional.ofNullable(container.getState().getTerminated());
+            if (end.isPresent() && lackedMemoryOfNode(pod, container.getName(), end.get())) {
+                return skipped("container " + container.getName() + " needs more memory than a trial pod has");
+            }
+            if (end.isPresent() && TrialPod.isWrongVersion(container.getName(), end.get())) {
+                return failed(pod, end.get().getMessage().strip());
+            }
+            Optional<String> failure = NodeCondition.failure(pod, container);
+            if (failure.isPresent()) {
+                return judged(pod, failure.get(), age);
+            }
+        }
+        NodeCondition condition = NodeCondition.of(pod);
+        if (condition.state() == NodeCondition.State.Failing && pod.getStatus().getReason() != null) {
+            return failed(pod, Advice.join(condition.message(), "See kubectl describe pod " + name(pod)));
+        }
+        if (pod.getSpec().getNodeName() == null) {
+            String why = condition.message().isEmpty() ? "" : ": " + condition.message();
+            return age.compareTo(SCHEDULING) > 0
+                    ? skipped("the trial pod was not scheduled within a minute" + why)
+                    : running("the trial pod " + name(pod) + " waits for a host" + why);
+        }
+        String waits = PodWait.describe(pod, seen, now);
+        if (MISSING.matcher(waits).find()) {
+            return judged(pod, waits, age);
+        }
+        if (age.compareTo(TrialPod.LIMIT) > 0) {
+            String cause = "Elasticsearch has not started within " + TrialPod.LIMIT.toMinutes() + " minutes";
+            return failed(
+                    pod,
+                    Advice.join(cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)));
+        }
+        return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
+    }
+
+    /** The times at which the verdict on a pod that does not change can become another one. */
+    public static Stream<Instant> deadlines(Pod pod) {
+        return Stream.of(MISSING_OBJECT, SCHEDULING, PULLING, TrialPod.LIMIT).map(Timestamps.created(pod)::plus);
+    }
+
+    /** A sidecar only has to be created: that shows that its image and its variables exist. */
+    private static boolean hasBooted(Pod pod) {
+        return NodeCondition.elasticsearchStatus(pod)
+                        .filter(status -> Boolean.TRUE.equals(status.getReady()))
+                        .isPresent()
+                && NodeCondition.statuses(pod, false).stream()
+                        .map(ContainerStatus::getState)
+                        .allMatch(state -> state != null && state.getWaiting() == null);
+    }
+
+    /** The containers whose state counts. A sidecar does not run its own command, so its end means nothing. */
+    private static List<ContainerStatus> tried(Pod pod) {
+        return Stream.concat(
+                        NodeCondition.statuses(pod, true).stream(),
+                        NodeCondition.statuses(pod, false).stream().filter(status -> !isCreatedSidecar(status)))
+                .filter(status -> status.getState() != null)
+                .toList();
+    }
+
+    private static boolean isCreatedSidecar(ContainerStatus status) {
+        ContainerState state = status.getState();
+        return !Names.CONTAINER.equals(status.getName())
+                && state != null
+                && (state.getWaiting() == null
+                        || "RunContainerError".equals(state.getWaiting().getReason()));
+    }
+
+    private static boolean lacksRoomOnItsHost(Pod pod) {
+        return pod.getStatus() != null
+                && Objects.toString(pod.getStatus().getReason(), "").startsWith("OutOf");
+    }
+
+    /** The cached pod has no limits of init containers, so each of them may have had less than in a node. */
+    private static boolean lackedMemoryOfNode(Pod pod, String container, ContainerStateTerminated end) {
+        boolean killed = ExitCause.OUT_OF_MEMORY.equals(end.getReason());
+        if (!Names.CONTAINER.equals(container)) {
+            return killed;
+        }
+        return killed
+                ? TrialPod.hasReducedLimit(pod)
+                : new ExitCause(pod, container, end).ranOutOfHeap() && TrialPod.hasReducedHeap(pod);
+    }
+
+    /** Some failures end by themselves, so they count only after a while. */
+    private static TrialVerdict judged(Pod pod, String failure, Duration age) {
+        if (NodeCondition.onlyFailsToPull(pod)) {
+            return age.compareTo(PULLING) > 0 ? new TrialVerdict(State.Failed, failure, true) : running(failure);
+        }
+        boolean early = MISSING.matcher(failure).find() && age.compareTo(MISSING_OBJECT) <= 0;
+        return early ? running(failure) : failed(pod, failure);
+    }
+
+    private static TrialVerdict failed(Pod pod, String message) {
+        return new TrialVerdict(State.Failed, message, message.contains(name(pod)));
+    }
+
+    private static TrialVerdict skipped(String message) {
+        return new TrialVerdict(State.Skipped, message, false);
+    }
+
+    private static TrialVerdict running(String message) {
+        return new TrialVerdict(State.Running, message, false);
+    }
+
+    private static String name(Pod pod) {
+        return pod.getMetadata().getName();
+    }
+}

@@ -1,0 +1,262 @@
+package dev.shardwright.cluster.resources;
+
+import static dev.shardwright.kubernetes.pods.UserContainers.each;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.Quantities;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A pod that shows whether Elasticsearch starts from a template. It differs from a node only where it could otherwise
+ * affect the cluster, its clients or other pods.
+ */
+public final class TrialPod {
+    /** Within this time, images must be pulled, and Elasticsearch must start. */
+    public static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** Kubernetes ends the pod after this time, also if the operator is down. */
+    private static final Duration LIFETIME = LIMIT.multipliedBy(2);
+
+    private static final long HEAP_MEBIBYTES = 640;
+    private static final Quantity MEMORY = new Quantity(2 * HEAP_MEBIBYTES + "Mi");
+
+    /** The limit stays as it is, because settings are checked against the number of processors. */
+    private static final Quantity CPU_REQUEST = new Quantity("500m");
+
+    private static final String VERSION_CONTAINER = "shardwright-check-version";
+    private static final String VERSION_SCRIPT = PodFiles.PodScript.read("check-version.sh");
+    private static final Integer WRONG_VERSION = 65;
+
+    /** A node that listens only inside its pod would skip the bootstrap checks. */
+    private static final String BOOTSTRAP_CHECKS = "-Des.enforce.bootstrap.checks=true\n";
+
+    private static final Pattern LABEL_FIELD = Pattern.compile("metadata[.]labels\\['(.*)']");
+
+    private TrialPod() {}
+
+    /**
+     * What a trial pod depends on besides the pod of a node.
+     *
+     * @param selectorKeys the labels by which a Service or a PodDisruptionBudget of the namespace selects pods
+     * @param checksVersion whether the image may have another version than the spec
+     * @param inputs the value of {@link Labels#TRIAL_INPUTS}
+     */
+    public record Circumstances(Set<String> selectorKeys, boolean checksVersion, String inputs) {}
+
+    public static boolean is(Pod pod) {
+        return Labels.label(pod, Labels.TRIAL_OF).isPresent();
+    }
+
+    /** @param node the {@link NodePod} of the pool */
+    public static Pod of(ElasticCluster cluster, NodePool pool, Pod node, Circumstances circumstances) {
+        Pod trial = new PodBuilder(node).build();
+        trial.setMetadata(metadata(cluster, pool, node, circumstances));
+        PodSpec pod = trial.getSpec();
+        standAside(pod);
+        emptyVolumes(pod);
+        if (circumstances.checksVersion()) {
+            pod.getInitContainers().addFirst(versionCheck(pod, cluster.getSpec().version()));
+        }
+        Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+                .forEach(container -> adapt(container, node));
+        for (Container container : pod.getContainers()) {
+            container.setStartupProbe(null);
+            if (Names.CONTAINER.equals(container.getName())) {
+                probeHttpPort(container);
+            } else {
+                // A sidecar could ship data, or work on the cluster. The kubelet still needs its image and its variables.
+                container.setCommand(List.of("true"));
+                container.setArgs(null);
+            }
+        }
+        return trial;
+    }
+
+    /** Whether Elasticsearch had a lower memory limit in this trial pod than in a node. */
+    public static boolean hasReducedLimit(Pod pod) {
+        return ElasticsearchContainer.in(pod.getSpec())
+                .map(Container::getResources)
+                .map(resources -> resources.getLimits().get("memory"))
+                .filter(MEMORY::equals)
+                .isPresent();
+    }
+
+    /** Whether Elasticsearch had less heap in this trial pod than in a node. */
+    public static boolean hasReducedHeap(Pod pod) {
+        return PodFiles.heap(pod).equals(Optional.of(HEAP_MEBIBYTES + "Mi"));
+    }
+
+    /** Whether a container has ended because the image has another version. Its message then says what to do. */
+    public static boolean isWrongVersion(String container, ContainerStateTerminated end) {
+        return VERSION_CONTAINER.equals(container)
+                && WRONG_VERSION.equals(end.getExitCode())
+                && end.getMessage() != null;
+    }
+
+    /** The other labels of the user stay, because network policies, webhooks and admission policies can need them. */
+    private static ObjectMeta metadata(ElasticCluster cluster, NodePool pool, Pod node, Circumstances circumstances) {
+        String name = cluster.getMetadata().getName();
+        Map<String, String> labels = new HashMap<>(node.getMetadata().getLabels());
+        labels.keySet().removeAll(Labels.of(name).keySet());
+        labels.keySet().removeAll(NodePod.LABELS_OF_STATEFUL_SET);
+        labels.keySet().removeAll(circumstances.selectorKeys());
+        labels.keySet().removeIf(key -> key.startsWith(Names.GROUP + "/"));
+        labels.put(Labels.MANAGED_BY, Names.OPERATOR);
+        labels.put(Labels.TRIAL_OF, name);
+
+        Map<String, String> annotations = new HashMap<>(node.getMetadata().getAnnotations());
+        boolean hostsInFile = annotations.replace(Labels.FILE + SeedHosts.FILE, "") != null;
+        annotations.put(Labels.FILE + PodFiles.SETTINGS, TrialSettings.of(cluster, pool, hostsInFile));
+        annotations.put(Labels.FILE + PodFiles.HEAP, PodFiles.heapOptions(heap(pool)) + BOOTSTRAP_CHECKS);
+        annotations.put(Labels.TRIAL_INPUTS, circumstances.inputs());
+        return Ownership.metadata(cluster, Names.trialPod(name, pool.name()))
+                .withLabels(labels)
+                .withAnnotations(annotations)
+                .build();
+    }
+
+    /** A small node is tried as it is, so that too little memory is found too. */
+    private static long heap(NodePool pool) {
+        long ofNode = Heap.mebibytes(pool).orElseThrow();
+        Quantity limit = Heap.resources(pool).getLimits().get("memory");
+        return isMore(limit, MEMORY) ? Math.min(ofNode, HEAP_MEBIBYTES) : ofNode;
+    }
+
+    /** The pod runs once, shares a host with nodes, and displaces no other pod. */
+    private static void standAside(PodSpec pod) {
+        pod.setRestartPolicy("Never");
+        pod.setActiveDeadlineSeconds(LIFETIME.toSeconds());
+        pod.setTerminationGracePeriodSeconds(1L);
+        pod.setPriorityClassName(null);
+        pod.setPriority(null);
+        pod.setPreemptionPolicy(null);
+        pod.setResources(null);
+        pod.setSubdomain(null);
+        pod.setReadinessGates(null);
+        pod.setTopologySpreadConstraints(null);
+        if (pod.getAffinity() != null) {
+            pod.getAffinity().setPodAntiAffinity(null);
+        }
+    }
+
+    /** The data and the files that a node writes are in volumes that end with the pod. */
+    private static void emptyVolumes(PodSpec pod) {
+        Set<String> own = writtenVolumes(pod);
+        pod.getVolumes()
+                .replaceAll(volume -> own.contains(volume.getName()) && volume.getEmptyDir() == null
+                        ? new VolumeBuilder()
+                                .withName(volume.getName())
+                                .withNewEmptyDir()
+                                .endEmptyDir()
+                                .build()
+                        : volume);
+    }
+
+    /** The names of the volumes that a trial pod replaces by empty ones. */
+    static Set<String> writtenVolumes(PodSpec pod) {
+        Set<String> names = new HashSet<>(Set.of(Names.DATA_VOLUME));
+        for (VolumeMount mount : ElasticsearchContainer.in(pod).orElseThrow().getVolumeMounts()) {
+            if (PodPaths.LOGS.equals(mount.getMountPath()) || PodPaths.TMP.equals(mount.getMountPath())) {
+                names.add(mount.getName());
+            }
+        }
+        return names;
+    }
+
+    private static Container versionCheck(PodSpec pod, String version) {
+        Container elasticsearch = ElasticsearchContainer.in(pod).orElseThrow();
+        return new ContainerBuilder()
+                .withName(VERSION_CONTAINER)
+                .withImage(elasticsearch.getImage())
+                .withImagePullPolicy(elasticsearch.getImagePullPolicy())
+                .withCommand("bash", "-c", VERSION_SCRIPT, VERSION_CONTAINER, version)
+                .withNewResourcesLike(elasticsearch.getResources())
+                .endResources()
+                .withSecurityContext(elasticsearch.getSecurityContext())
+                .withVolumeMounts(ElasticsearchContainer.mountsAt(elasticsearch, PodPaths.TMP))
+                .build();
+    }
+
+    /** Hooks and probes of users expect a node of the cluster: they wait for it, or take it out of the cluster. */
+    private static void adapt(Container container, Pod node) {
+        container.setLifecycle(null);
+        container.setLivenessProbe(null);
+        container.setReadinessProbe(null);
+        List<EnvVar> env = new ArrayList<>();
+        each(container.getEnv())
+                .filter(variable -> !TrialSettings.isOverriddenBy(variable.getName()))
+                .map(variable -> withLabelOf(node, variable))
+                .forEach(env::add);
+        env.add(new EnvVar("SHARDWRIGHT_TRIAL", "true", null));
+        container.setEnv(env);
+        ResourceRequirements resources = container.getResources();
+        if (resources != null) {
+            Map<String, Quantity> limits = new HashMap<>(resources.getLimits());
+            // Kubernetes uses the limit if there is no request.
+            Map<String, Quantity> requests = new HashMap<>(limits);
+            requests.putAll(resources.getRequests());
+            limits.computeIfPresent("memory", (name, asked) -> atMost(asked, MEMORY));
+            requests.computeIfPresent("memory", (name, asked) -> atMost(asked, MEMORY));
+            requests.computeIfPresent("cpu", (name, asked) -> atMost(asked, CPU_REQUEST));
+            resources.setLimits(limits);
+            resources.setRequests(requests);
+        }
+    }
+
+    /** A variable from a label has the value that it has in a node, although the trial pod may lack the label. */
+    private static EnvVar withLabelOf(Pod node, EnvVar variable) {
+        if (variable.getValueFrom() == null || variable.getValueFrom().getFieldRef() == null) {
+            return variable;
+        }
+        Matcher label = LABEL_FIELD.matcher(variable.getValueFrom().getFieldRef().getFieldPath());
+        return label.matches()
+                ? new EnvVar(variable.getName(), Labels.label(node, label.group(1)).orElse(""), null)
+                : variable;
+    }
+
+    /** Elasticsearch opens this port last: after it has loaded settings, keystore and plugins, and made its checks. */
+    private static void probeHttpPort(Container elasticsearch) {
+        elasticsearch.setReadinessProbe(new ProbeBuilder()
+                .withNewExec()
+                .withCommand("bash", "-c", ": 2>/dev/null </dev/tcp/" + TrialSettings.LOOPBACK + "/" + Names.HTTP_PORT)
+                .endExec()
+                .withPeriodSeconds(1)
+                .withTimeoutSeconds(5)
+                .build());
+    }
+
+    private static Quantity atMost(Quantity asked, Quantity most) {
+        return isMore(asked, most) ? most : asked;
+    }
+
+    private static boolean isMore(Quantity one, Quantity than) {
+        return Quantities.isMore(one.toString(), than.toString());
+    }
+}

@@ -1,0 +1,117 @@
+package dev.shardwright.cluster.resources;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What is known about the templates of a pool. It is an annotation of the StatefulSet, so it outlasts the operator's
+ * process, the status and the trial pod. If it is lost, a trial is repeated.
+ *
+ * @param started the revisions with which Elasticsearch has started, the oldest first
+ * @param last the result of the last trial; null if there is none
+ */
+public record TrialRecord(List<String> started, Result last) {
+    public static final TrialRecord EMPTY = new TrialRecord(List.of(), null);
+
+    private static final int MOST_REVISIONS = 10;
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /**
+     * The result of a trial.
+     *
+     * @param message empty if no trial pod was needed
+     * @param at when the result was found
+     * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
+     * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
+     */
+    public record Result(String revision, State state, String message, String at, String pod, String inputs) {
+        public Result {
+            message = Objects.toString(message, "");
+            pod = Objects.toString(pod, "");
+            inputs = Objects.toString(inputs, "");
+        }
+
+        /** A result that no trial pod has shown. */
+        public static Result withoutPod(String revision, State state, String message, Instant now) {
+            return new Result(revision, state, message, Timestamps.text(now), "", "");
+        }
+
+        /** Whether Elasticsearch did not start in a trial pod. */
+        public boolean hasFailedInPod() {
+            return state == State.Failed && !pod.isEmpty();
+        }
+
+        /** The same result, found again. */
+        Result confirmed(String time) {
+            return new Result(revision, state, message, time, pod, inputs);
+        }
+
+        public Instant time() {
+            return Timestamps.parse(at).orElse(Instant.EPOCH);
+        }
+    }
+
+    public TrialRecord {
+        started = started == null
+                ? List.of()
+                : started.stream().filter(Objects::nonNull).toList();
+    }
+
+    /** The record of a StatefulSet; an empty one if it has none that can be read. */
+    public static TrialRecord of(StatefulSet set) {
+        Optional<String> text = Labels.annotation(set, Labels.TRIALS);
+        try {
+            return text.isEmpty()
+                    ? EMPTY
+                    : Objects.requireNonNullElse(JSON.readValue(text.get(), TrialRecord.class), EMPTY);
+        } catch (JsonProcessingException e) {
+            return EMPTY;
+        }
+    }
+
+    /** The result of the last trial, if that was of this revision. */
+    public Optional<Result> resultOf(String revision) {
+        return Optional.ofNullable(last)
+                .filter(result -> revision.equals(result.revision()))
+                .filter(result -> result.state() != null && result.state() != State.Running);
+    }
+
+    /** The same record with more revisions that are known to start. The oldest ones are dropped. */
+    public TrialRecord withStarted(Collection<String> revisions) {
+        List<String> all = new ArrayList<>(started);
+        all.removeAll(revisions);
+        all.addAll(revisions);
+        return new TrialRecord(all.subList(Math.max(0, all.size() - MOST_REVISIONS), all.size()), last);
+    }
+
+    /** The record after a trial. One that could not be repeated does not end the failure of the same template. */
+    public TrialRecord with(Result result) {
+        Optional<Result> failure = resultOf(result.revision()).filter(Result::hasFailedInPod);
+        if (result.state() == State.Skipped && failure.isPresent()) {
+            return new TrialRecord(started, failure.get().confirmed(result.at()));
+        }
+        TrialRecord next = new TrialRecord(started, result);
+        return result.state() == State.Passed ? next.withStarted(List.of(result.revision())) : next;
+    }
+
+    public TrialRecord withoutResult() {
+        return new TrialRecord(started, null);
+    }
+
+    /** The value of the annotation. */
+    public String text() {
+        return JSON.valueToTree(this).toString();
+    }
+}
