@@ -3,6 +3,7 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY pom.xml .
 COPY src src
+COPY deploy/crds deploy/crds
 RUN --mount=type=cache,target=/root/.m2 \
     mvn -q -B package -Dmaven.test.skip=true -Dquarkus.package.jar.type=uber-jar \
     && mv target/shardwright-*-runner.jar /shardwright.jar \

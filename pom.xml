@@ -20,6 +20,8 @@
     <elasticsearch-java.version>9.2.1</elasticsearch-java.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <cel.version>0.11.1</cel.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <record-builder.version>52</record-builder.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
@@ -155,6 +157,24 @@
       <artifactId>cron-utils</artifactId>
       <version>${cron-utils.version}</version>
     </dependency>
+    <!-- The command preview evaluates the rules of the CRDs. The operator loads none of these classes. -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+      <version>${cel.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- cel does not load with the version that Quarkus chooses, and its own makes Java 25 warn about Unsafe. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${protobuf.version}</version>
+    </dependency>
     <!-- The annotation @RecordBuilder. Only the compiler needs it. -->
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -213,6 +233,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The command preview checks manifests against them. -->
+      <resource>
+        <directory>deploy/crds</directory>
+        <targetPath>dev/shardwright/crds</targetPath>
+        <includes>
+          <include>*.shardwright.dev.yaml</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>io.quarkus</groupId>

@@ -65,6 +65,12 @@ public record LeafRequest(String commonName, List<String> dnsNames, List<String>
         return IPAddress.isValid(text) || HOST.matcher(text).matches();
     }
 
+    /** The message for an entry of spec.http.tls.subjectAltNames that is no {@linkplain #isName name}. */
+    public static String notAName(String text) {
+        return "spec.http.tls.subjectAltNames: " + text
+                + " is neither a host name nor an IP address: correct or remove it";
+    }
+
     /** The address in the common format. Does not use DNS. */
     static String normal(String address) {
         if (!IPAddress.isValid(address)) {

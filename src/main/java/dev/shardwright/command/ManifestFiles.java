@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 
 /** The files and directories on a command line. Each problem names its file, line and column. */
 final class ManifestFiles {
-    static final String RENDER =
-            "run helm template RELEASE CHART -f VALUES, or helm get manifest RELEASE," + " and convert what it prints";
+    static final String RENDER = render("convert");
 
     private static final int MOST_MEGABYTES = 10;
     private static final int LONGEST_PROBLEM = 500;
@@ -35,10 +34,18 @@ final class ManifestFiles {
     private record Parsed(TextFile file, Documents documents) {}
 
     private final List<Parsed> files = new ArrayList<>();
+    private final String command;
+    private final boolean allowsEmpty;
     private long characters;
 
     /** The name - stands for the stream. */
     ManifestFiles(List<String> names, InputStream in) {
+        this(names, in, "convert", false);
+    }
+
+    private ManifestFiles(List<String> names, InputStream in, String command, boolean allowsEmpty) {
+        this.command = command;
+        this.allowsEmpty = allowsEmpty;
         for (String name : names) {
             if (name.equals("-")) {
                 add(TextFile.read("standard input", in, MOST_MEGABYTES));
@@ -48,6 +55,22 @@ final class ManifestFiles {
                 add(TextFile.read(name, MOST_MEGABYTES));
             }
         }
+    }
+
+    /** @param allowsEmpty whether a directory may have no manifest */
+    static ManifestFiles toPreview(List<String> names, InputStream in, boolean allowsEmpty) {
+        return new ManifestFiles(names, in, "preview", allowsEmpty);
+    }
+
+    /** The file and the line of the value with this name or index, as in {@code search.yaml:12}. */
+    Optional<String> placeOf(JsonNode parent, String key) {
+        for (Parsed parsed : files) {
+            Optional<Place> place = parsed.documents().placeOf(parent, key);
+            if (place.isPresent()) {
+                return Optional.of(parsed.file().name() + ":" + place.get().line());
+            }
+        }
+        return Optional.empty();
     }
 
     List<JsonNode> documents() {
@@ -67,9 +90,14 @@ final class ManifestFiles {
         return new InvalidInputException(problem.getMessage());
     }
 
-    private static List<String> manifestsIn(String directory) {
+    private static String render(String command) {
+        return "run helm template RELEASE CHART -f VALUES, or helm get manifest RELEASE, and " + command
+                + " what it prints";
+    }
+
+    private List<String> manifestsIn(String directory) {
         if (Files.exists(Path.of(directory, "Chart.yaml"))) {
-            throw new InvalidInputException(directory + " is a Helm chart: " + RENDER);
+            throw new InvalidInputException(directory + " is a Helm chart: " + render(command));
         }
         // With the dot, a link to a directory is followed.
         try (Stream<Path> all = Files.walk(Path.of(directory, "."))) {
@@ -80,7 +108,7 @@ final class ManifestFiles {
                     .filter(MANIFEST.asMatchPredicate())
                     .sorted()
                     .toList();
-            if (found.isEmpty()) {
+            if (found.isEmpty() && !allowsEmpty) {
                 throw new InvalidInputException(
                         "the directory " + directory + " has no file that ends with .yaml, .yml or .json");
             }
@@ -94,7 +122,7 @@ final class ManifestFiles {
         characters += file.text().length();
         if (characters > (long) MOST_MEGABYTES * TextFile.MEGABYTE) {
             throw new InvalidInputException("with " + file.name() + ", the files are larger than " + MOST_MEGABYTES
-                    + " MB: convert them one by one");
+                    + " MB: " + command + " them one by one");
         }
         try {
             files.add(new Parsed(file, Documents.parse(file.text())));
@@ -104,12 +132,12 @@ final class ManifestFiles {
     }
 
     /** The parser can notice a template or an invisible character one line after it. */
-    private static InvalidInputException explained(TextFile file, SyntaxException error) {
+    private InvalidInputException explained(TextFile file, SyntaxException error) {
         List<String> lines = file.text().lines().limit(error.place().line()).toList();
         for (int i = Math.max(0, lines.size() - 2); i < lines.size(); i++) {
             Matcher template = TEMPLATE.matcher(lines.get(i));
             if (template.find()) {
-                return at(file, new Place(i + 1, template.end() - 1), "this is a template, not a manifest: " + RENDER);
+                return at(file, new Place(i + 1, template.end() - 1), "this is a template, not a manifest: " + render(command));
             }
             Matcher start = UP_TO_VALUE.matcher(lines.get(i));
             Optional<String> invisible = start.lookingAt() ? InvisibleCharacter.in(start.group()) : Optional.empty();

@@ -37,6 +37,7 @@ public final class RootCommand {
                 .addSubcommand(PlanCommand.spec(terminal))
                 .addSubcommand(new ConvertCommand(terminal))
                 .addSubcommand(new TakeoverCommand(terminal))
+                .addSubcommand(new PreviewCommand(terminal))
                 // These settings reach only the commands that were added before.
                 .setExpandAtFiles(false)
                 .setOut(new PrintWriter(terminal.out(), true, UTF_8))

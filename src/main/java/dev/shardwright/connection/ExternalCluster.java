@@ -45,6 +45,10 @@ public final class ExternalCluster {
     }
 
     static LinkState find(External external, Map<String, Optional<Secret>> secrets, OperatorIdentityRule identity) {
+        Optional<String> problem = problem(external);
+        if (problem.isPresent()) {
+            return new LinkState.Unusable(ConnectionReason.InvalidSpec, problem.get());
+        }
         try {
             BaseUrl url = BaseUrl.of(external.url());
             return new LinkState.Usable(new ClusterEndpoint(
@@ -55,6 +59,23 @@ public final class ExternalCluster {
         } catch (IllegalArgumentException e) {
             return new LinkState.Unusable(ConnectionReason.InvalidSpec, "external: " + e.getMessage());
         }
+    }
+
+    /** Why these fields cannot be used, whatever their Secrets contain. */
+    public static Optional<String> problem(External external) {
+        try {
+            BaseUrl.of(external.url());
+        } catch (IllegalArgumentException e) {
+            return Optional.of("external: " + e.getMessage());
+        }
+        // The certificate authority decides which server gets the credentials. So it must be in their Secret.
+        String credentials = external.credentialsSecretName();
+        String authority = external.caSecretName();
+        if (credentials == null || authority == null || authority.equals(credentials)) {
+            return Optional.empty();
+        }
+        return Optional.of(AUTHORITY + ": cannot be used together with credentialsSecretName. Add the certificate to"
+                + " Secret " + credentials + " as ca.crt, and remove caSecretName");
     }
 
     private static Authentication authentication(
@@ -90,20 +111,9 @@ public final class ExternalCluster {
         }
     }
 
-    /**
-     * The certificate authority decides which server gets the credentials. So it must be in the Secret of the
-     * credentials.
-     */
     private static Trust trust(External external, Map<String, Optional<Secret>> secrets) throws MissingException {
         String credentials = external.credentialsSecretName();
         String authority = external.caSecretName();
-        if (credentials != null && authority != null && !authority.equals(credentials)) {
-            throw new MissingException(
-                    ConnectionReason.InvalidSpec,
-                    AUTHORITY
-                            + ": cannot be used together with credentialsSecretName. Add the certificate to Secret "
-                            + credentials + " as ca.crt, and remove caSecretName");
-        }
         String name = authority == null ? credentials : authority;
         if (name == null) {
             return new Trust.Public();

@@ -1,5 +1,8 @@
 package dev.shardwright.preview;
 
+import dev.shardwright.kubernetes.errors.SpecProblem;
+import dev.shardwright.preview.schema.Violation;
+
 /**
  * A problem or a warning.
  *
@@ -10,5 +13,13 @@ package dev.shardwright.preview;
 public record Finding(String reason, String message, String place) {
     public Finding(String reason, String message) {
         this(reason, message, "");
+    }
+
+    public static Finding of(Violation violation) {
+        return new Finding(violation.type().name(), violation.message());
+    }
+
+    public static Finding of(SpecProblem problem) {
+        return new Finding(problem.reason().name(), problem.message());
     }
 }

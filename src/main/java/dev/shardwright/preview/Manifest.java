@@ -1,8 +1,14 @@
 package dev.shardwright.preview;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.preview.schema.Kinds;
+import dev.shardwright.preview.schema.Spelling;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * One object in the user's files, of any kind.
@@ -11,11 +17,49 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
  *     lines of the file
  */
 public record Manifest(ResourceId id, ObjectNode json) {
-    static final String GROUP = HasMetadata.getGroup(ElasticCluster.class);
+    private static final String GROUP = HasMetadata.getGroup(ElasticCluster.class);
 
-    /** Whether it is a resource of this operator. */
+    /** @param namespace for an object that names none */
+    public static Manifest of(ObjectNode json, String namespace) {
+        JsonNode metadata = json.path("metadata");
+        String own = metadata.path("namespace").asText("");
+        String name = metadata.path("name").asText(metadata.path("generateName").asText(""));
+        return new Manifest(new ResourceId(json.path("kind").asText(""), own.isEmpty() ? namespace : own, name), json);
+    }
+
+    /** The objects in these documents, also those in lists. */
+    public static List<Manifest> allIn(Iterable<JsonNode> documents, String namespace) {
+        List<Manifest> all = new ArrayList<>();
+        for (JsonNode document : documents) {
+            if (document.isArray()) {
+                all.addAll(allIn(document, namespace));
+            } else if (document.path("kind").asText().endsWith("List") && document.has("items")) {
+                all.addAll(allIn(document.get("items"), namespace));
+            } else if (document instanceof ObjectNode object) {
+                all.add(of(object, namespace));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Whether it is meant as a resource of this operator, also if its apiVersion is wrong. Other products have kinds with
+     * the same names, such as Kibana and Restore.
+     */
     public boolean isOurs() {
-        return json.path("apiVersion").asText().startsWith(GROUP + "/");
+        String apiVersion = json.path("apiVersion").asText("");
+        String group = apiVersion.split("/", -1)[0];
+        return group.toLowerCase(Locale.ROOT).startsWith(GROUP.substring(0, GROUP.indexOf('.')))
+                || Spelling.closest(group, List.of(GROUP)).isPresent()
+                || (!apiVersion.contains("/") && Kinds.type(id.kind()).isPresent());
+    }
+
+    public boolean isSecret() {
+        return id.kind().equals("Secret") && json.path("apiVersion").asText().equals("v1");
+    }
+
+    boolean is(Class<? extends HasMetadata> kind) {
+        return id.kind().equals(kind.getSimpleName());
     }
 
     /** A copy that has the namespace, as kubectl would send it. */

@@ -1,6 +1,7 @@
 package dev.shardwright.preview;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What happens to some nodes of one pool, or to the pods of a Kibana. A pool has at most one for each action.
@@ -14,6 +15,12 @@ public record PoolChange(String pool, Action action, List<String> nodes, List<St
         causes = List.copyOf(causes);
     }
 
+    /** The line for a change that waits. */
+    public String whilePaused() {
+        return "spec.paused is true. Without it: " + pool + " " + action.word() + " " + nodes.size()
+                + (causes.isEmpty() ? "" : " (" + String.join("; ", causes) + ")");
+    }
+
     public enum Action {
         RESTART,
         /** The node is new, or starts again after hibernation. */
@@ -21,6 +28,10 @@ public record PoolChange(String pool, Action action, List<String> nodes, List<St
         REMOVE,
         /** The node stops for hibernation, and keeps its volume. */
         STOP;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
 
         /** Whether a running node ends. */
         public boolean disrupts() {

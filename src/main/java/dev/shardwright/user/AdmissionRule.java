@@ -64,13 +64,16 @@ final class AdmissionRule {
                                 + " does not exist in this namespace: create it, or correct spec.clusterRef");
     }
 
-    private static Optional<Finding> refusal(ElasticCluster cluster, ElasticUser user) {
+    static Optional<Finding> refusal(ElasticCluster cluster, ElasticUser user) {
         List<String> roles = user.getSpec().roles();
         List<String> notGranted =
                 AccessRule.notGranted(cluster, user.getMetadata().getNamespace(), roles);
-        if (!notGranted.isEmpty()) {
-            return Optional.of(notGranted(user, notGranted));
-        }
+        return notGranted.isEmpty() ? invalid(user) : Optional.of(notGranted(user, notGranted));
+    }
+
+    /** The problem of a user that no cluster accepts. */
+    static Optional<Finding> invalid(ElasticUser user) {
+        List<String> roles = user.getSpec().roles();
         return AccessRule.invalid(roles)
                 .or(() -> Optional.of("at least one role is needed").filter(text -> roles.isEmpty()))
                 .map(problem -> "spec.roles: " + problem)

@@ -158,6 +158,8 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.preview..")
             .layer("takeover")
             .definedBy("dev.shardwright.takeover..")
+            .layer("kubeconfig")
+            .definedBy("dev.shardwright.kubeconfig..")
             .layer("convert")
             .definedBy("dev.shardwright.convert..")
             .layer("capacity")
@@ -193,13 +195,15 @@ class ArchitectureTest {
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")
-            .mayOnlyAccessLayers("capacity", "convert", "takeover", "preview")
+            .mayOnlyAccessLayers("capacity", "convert", "takeover", "preview", "kubeconfig")
             .whereLayer("preview")
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("takeover")
             .mayOnlyBeAccessedByLayers("command", "preview")
             .whereLayer("takeover")
-            .mayOnlyAccessLayers("convert", "elasticsearch", "certificates", "kubernetes", "api")
+            .mayOnlyAccessLayers("convert", "kubeconfig", "elasticsearch", "certificates", "kubernetes", "api")
+            .whereLayer("kubeconfig")
+            .mayOnlyAccessLayers("elasticsearch", "kubernetes", "api")
             .whereLayer("capacity")
             .mayOnlyBeAccessedByLayers("command", "cluster", "preview")
             .whereLayer("capacity")
@@ -291,6 +295,15 @@ class ArchitectureTest {
                     "dev.shardwright.cluster.autoscaling..",
                     "dev.shardwright.cluster.actions..",
                     "dev.shardwright.cluster.status..");
+
+    /** The operator never loads these libraries, so they cost it no memory. */
+    @ArchTest
+    static final ArchRule onlyThePreviewEvaluatesCel = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.shardwright.preview.schema")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.cel..", "com.google..");
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =

@@ -52,7 +52,7 @@ public final class Kinds {
         return TYPES.stream().filter(type -> type.getSimpleName().equals(kind)).findFirst();
     }
 
-    static JsonNode schema(Class<?> type) {
+    public static JsonNode schema(Class<?> type) {
         return SCHEMAS.computeIfAbsent(type, Kinds::read);
     }
 

@@ -19,8 +19,6 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.snapshot.restore.IndexRenaming;
-import dev.shardwright.snapshot.restore.TemporarySettings;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
@@ -157,12 +155,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** Checks the spec, and writes the start to the status before anything is changed. */
     private void start() {
-        Optional.ofNullable(spec().rename())
-                .flatMap(IndexRenaming::problem)
-                .or(() -> Optional.ofNullable(spec().indexSettings()).flatMap(TemporarySettings::problem))
-                .or(() -> TargetPreparation.problem(spec()))
-                .ifPresent(MigrationWorkflow::refuseSpec);
-        traffic().problem().ifPresent(MigrationWorkflow::refuseSpec);
+        MigrationSpecCheck.problem(migration()).ifPresent(MigrationWorkflow::refuseSpec);
         if (continuesAs(earlier().status())) {
             return;
         }

@@ -75,14 +75,9 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                     SnapshotReason.RepositoryMissing,
                     "there is no SnapshotRepository " + wanted.name() + " in this namespace: create it");
         });
-        if (spec.clusterRef() != null
-                && !spec.clusterRef().equals(repository.getSpec().clusterRef())) {
-            throw new WaitingException(
-                    SnapshotReason.InvalidSpec,
-                    "SnapshotRepository " + repository.getMetadata().getName() + " belongs to cluster "
-                            + repository.getSpec().clusterName() + " and not to "
-                            + spec.clusterRef().name()
-                            + " (spec.clusterRef): set spec.repositoryRef to a repository of that cluster");
+        Optional<String> problem = RestoreSpecCheck.ofRepository(spec, repository);
+        if (problem.isPresent()) {
+            throw new WaitingException(SnapshotReason.InvalidSpec, problem.get());
         }
         return repository;
     }

@@ -148,12 +148,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     private void checkSpec() {
-        Optional.ofNullable(spec().rename())
-                .flatMap(IndexRenaming::problem)
-                .or(() -> TemporarySettings.problem(spec().indexSettings()))
-                .ifPresent(problem -> {
-                    throw new FailedException(SnapshotReason.InvalidSpec, problem);
-                });
+        Optional<String> problem = RestoreSpecCheck.ofOptions(spec().rename(), spec().indexSettings());
+        if (problem.isPresent()) {
+            throw new FailedException(SnapshotReason.InvalidSpec, problem.get());
+        }
     }
 
     /**

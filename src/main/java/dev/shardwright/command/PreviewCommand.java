@@ -1,0 +1,173 @@
+package dev.shardwright.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.preview.Baseline;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.Preview;
+import dev.shardwright.preview.PreviewFailedException;
+import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.check.Previewer;
+import dev.shardwright.preview.files.OldFiles;
+import dev.shardwright.preview.live.LiveCluster;
+import dev.shardwright.preview.output.Format;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code preview}: says what applying manifests would do. */
+@Command(
+        name = "preview",
+        description = {
+            "Says whether manifests are valid, and which nodes restart, appear or go if you apply them.",
+            "It changes nothing. Without --against or --offline, it compares with the cluster of your kubeconfig."
+        },
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:valid, and nothing restarts; with --offline: valid",
+            "1:there is no preview, for example because the cluster does not answer",
+            "2:a manifest or the command line is not valid",
+            "3:nodes restart or go, or it is not known whether they do"
+        },
+        footer = {"", "See docs/preview.md"},
+        usageHelpWidth = 110,
+        sortOptions = false)
+final class PreviewCommand implements Callable<Integer> {
+    private static final int FAILED = 1;
+    private static final int DISRUPTIVE = 3;
+
+    private static final String WITHOUT_CLUSTER = "what only the cluster shows: its health and shards, Secrets that are"
+            + " not in the files, quotas, and whether Elasticsearch starts with the settings and the image";
+
+    @Parameters(paramLabel = "FILE", description = "YAML or JSON, a directory, or - for standard input")
+    List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--against",
+            paramLabel = "OLD",
+            description = "use no cluster, and compare with this file or directory; can be repeated")
+    List<String> against = new ArrayList<>();
+
+    @Option(names = "--offline", description = "use no cluster, and only check the files")
+    boolean offline;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text (default), markdown or json")
+    Format format = Format.text;
+
+    @Option(names = "--no-checklist", description = "leave out the warnings of the production checklist")
+    boolean withoutChecklist;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAME",
+            description = "for manifests without a namespace; default: that of the context")
+    String namespace;
+
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: KUBECONFIG, or ~/.kube/config")
+    Path kubeconfig;
+
+    @Option(names = "--context", paramLabel = "NAME", description = "the context of the kubeconfig")
+    String context;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "show this help")
+    boolean help;
+
+    private final Terminal terminal;
+
+    PreviewCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        checkOptions();
+        // With an old directory, an empty one means that all its resources are deleted.
+        ManifestFiles files = ManifestFiles.toPreview(names, terminal.in(), !against.isEmpty());
+        Preview preview;
+        try (Baseline baseline = baseline()) {
+            preview = preview(files, baseline);
+        } catch (PreviewFailedException e) {
+            return fail(e.getMessage() + ". To use no cluster, add --offline or --against OLD");
+        }
+        terminal.out().writeBytes(format.write(preview).getBytes(UTF_8));
+        if (terminal.out().checkError()) {
+            return fail("the output could not be written completely");
+        }
+        return switch (preview.result()) {
+            case Invalid -> RootCommand.INVALID_INPUT;
+            case Disruptive, Unknown -> DISRUPTIVE;
+            case NoRestart, Valid -> 0;
+        };
+    }
+
+    private void checkOptions() {
+        if (names.isEmpty()) {
+            throw new InvalidInputException("a file is missing: name one, or - for standard input");
+        }
+        if (names.contains("-") && against.contains("-")) {
+            throw new InvalidInputException("standard input can have the new or the old manifests, but not both");
+        }
+        if (!usesCluster() && (kubeconfig != null || context != null)) {
+            throw new InvalidInputException(
+                    "--against and --offline use no cluster: remove them, or --kubeconfig and --context");
+        }
+        if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+            throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
+        }
+        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
+            throw new InvalidInputException("--kubeconfig: " + kubeconfig + " cannot be read");
+        }
+    }
+
+    private boolean usesCluster() {
+        return !offline && against.isEmpty();
+    }
+
+    private Baseline baseline() {
+        if (usesCluster()) {
+            return LiveCluster.connect(
+                    Optional.ofNullable(kubeconfig), Optional.ofNullable(context), Optional.ofNullable(namespace));
+        }
+        String assumed = Objects.requireNonNullElse(namespace, "");
+        if (against.isEmpty()) {
+            return OldFiles.none(assumed, Instant.now());
+        }
+        ManifestFiles old = ManifestFiles.toPreview(against, terminal.in(), true);
+        return OldFiles.of(Manifest.allIn(old.documents(), assumed), assumed, Instant.now());
+    }
+
+    private Preview preview(ManifestFiles files, Baseline baseline) {
+        List<Manifest> manifests = Manifest.allIn(files.documents(), baseline.defaultNamespace());
+        List<ResourceReport> reports = Previewer.reports(manifests, baseline, !withoutChecklist);
+        // A wrong path must not look like a change that is safe.
+        if (reports.isEmpty() && !(usesCluster() && manifests.stream().anyMatch(Manifest::isSecret))) {
+            throw new InvalidInputException("no resource of Shardwright is in "
+                    + String.join(", ", names).replaceAll("^-$", "standard input"));
+        }
+        FindingPlaces places = new FindingPlaces(files, manifests);
+        return new Preview(
+                usesCluster() || !against.isEmpty(),
+                reports.stream().map(places::addTo).toList(),
+                usesCluster() ? List.of() : List.of(WITHOUT_CLUSTER));
+    }
+
+    private int fail(String problem) {
+        terminal.err().println("preview: " + RootCommand.oneLine(problem));
+        return FAILED;
+    }
+}

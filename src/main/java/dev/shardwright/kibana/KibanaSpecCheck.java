@@ -1,0 +1,91 @@
+package dev.shardwright.kibana;
+
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kibana.plan.DeployedVersion;
+import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.PodTemplateRule;
+import dev.shardwright.kibana.plan.SavedObjects;
+import dev.shardwright.kibana.plan.SettingsRule;
+import dev.shardwright.kibana.plan.VersionRule;
+import dev.shardwright.kubernetes.errors.SpecProblem;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Applies the rules for a Kibana without a request, as if its cluster were healthy and its pods were ready.
+ *
+ * @param cluster the version of the cluster; empty if it is not known
+ * @param running the version of the pods; empty if there are none, or if it is not known
+ */
+public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, Optional<ElasticVersion> running) {
+
+    /** The version that the pods get next; empty if it is not known. */
+    public Optional<ElasticVersion> version() {
+        return versionRule().version();
+    }
+
+    /** @param secrets those of spec.secureSettings that are known, by name */
+    public List<SpecProblem> problems(Map<String, Optional<Secret>> secrets) {
+        KibanaSpec spec = kibana.getSpec();
+        List<Finding> found = new ArrayList<>();
+        versionRule().finding().ifPresent(found::add);
+        settings("spec.config", SettingsRule.names(spec.config())).ifPresent(found::add);
+        PodTemplateRule.problem(spec.podTemplate()).ifPresent(found::add);
+        if (isUpgrade()) {
+            PodTemplateRule.problemOfUpgrade(spec.podTemplate(), running.get(), version().get())
+                    .ifPresent(found::add);
+        }
+        found.addAll(SecretSettings.of(
+                        spec.secureSettings().stream()
+                                .filter(ref -> secrets.containsKey(ref.secretName()))
+                                .toList(),
+                        secrets,
+                        this::settings)
+                .problems());
+        spec.http().tls().subjectAltNames().stream()
+                .filter(name -> !LeafRequest.isName(name))
+                .forEach(name -> found.add(new Finding(KibanaReason.InvalidSpec, LeafRequest.notAName(name))));
+        return found.stream()
+                .filter(finding -> finding.reason().isActionNeeded())
+                .map(finding -> new SpecProblem(finding.reason(), finding.message()))
+                .toList();
+    }
+
+    private Optional<Finding> settings(String field, Collection<String> names) {
+        Optional<Finding> ofUpgrade = isUpgrade()
+                ? SettingsRule.problemOfUpgrade(field, names, running.get(), version().get())
+                : Optional.empty();
+        return ofUpgrade.or(() -> SettingsRule.problem(field, names, version()));
+    }
+
+    private boolean isUpgrade() {
+        return running.isPresent() && version().isPresent() && running.get().compareTo(version().get()) < 0;
+    }
+
+    private VersionRule versionRule() {
+        Optional<ElasticVersion> asked = ElasticVersion.parse(kibana.getSpec().version());
+        Optional<OwnImage> image = OwnImage.of(kibana.getSpec(), Optional.empty(), cluster);
+        Optional<ElasticVersion> wanted = asked.or(() -> image.flatMap(own -> own.impliedVersion(running)));
+        // A cluster that is not known is taken to fit.
+        Optional<ElasticVersion> nodes = cluster.or(() -> wanted);
+        VersionRule rule = nodes.isEmpty()
+                ? new VersionRule(Optional.empty(), Optional.empty())
+                : VersionRule.decide(
+                        new VersionRule.Wanted(wanted, image.isPresent()),
+                        new VersionRule.ClusterState.Answers(new TreeSet<>(Set.of(nodes.get())), false),
+                        new DeployedVersion(running, DeployedVersion.Pods.Ready),
+                        Optional.of(new SavedObjects(true, running, false)),
+                        Optional.empty());
+        return image.isPresent() ? image.get().check(rule, asked, running) : rule;
+    }
+}

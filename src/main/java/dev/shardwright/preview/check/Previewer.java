@@ -1,0 +1,161 @@
+package dev.shardwright.preview.check;
+
+import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.preview.Baseline;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.Resources;
+import dev.shardwright.preview.schema.CrdCheck;
+import dev.shardwright.preview.schema.Spelling;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The steps of a preview: the CRDs, the comparison with the baseline, the rules of each kind, and the checklist. */
+public final class Previewer {
+    /** The kinds on which the rules for other resources depend. */
+    private static final List<String> RELATED =
+            List.of("ElasticCluster", "SnapshotRepository", "SnapshotSchedule", "Kibana");
+
+    private final Baseline baseline;
+    private final boolean withChecklist;
+
+    /** In the order of the files. */
+    private final Map<ResourceId, ResourceReport> reports = new LinkedHashMap<>();
+
+    private final Set<ResourceId> refused = new HashSet<>();
+
+    private Previewer(Baseline baseline, boolean withChecklist) {
+        this.baseline = baseline;
+        this.withChecklist = withChecklist;
+    }
+
+    /** A report for each of our resources in the files, and for each other one that they affect. */
+    public static List<ResourceReport> reports(List<Manifest> manifests, Baseline baseline, boolean withChecklist) {
+        return new Previewer(baseline, withChecklist).run(manifests);
+    }
+
+    private List<ResourceReport> run(List<Manifest> manifests) {
+        List<Manifest> valid = valid(manifests);
+        for (ResourceReport report : baseline.compare(valid)) {
+            // The baseline has not seen a refused manifest, and takes its resource for a deleted one.
+            if (!refused.contains(report.id())) {
+                reports.put(report.id(), report);
+            }
+        }
+        List<Manifest> all = new ArrayList<>(existing(valid));
+        all.addAll(valid);
+        Resources resources =
+                new Resources(all, id -> reports.containsKey(id) && reports.get(id).change() == Change.NEW);
+        for (Manifest manifest : valid) {
+            if (manifest.isOurs()) {
+                reports.put(manifest.id(), completed(reports.get(manifest.id()), resources));
+            }
+        }
+        return List.copyOf(reports.values());
+    }
+
+    /** Reports the manifests that the API server refuses, and returns the others. */
+    private List<Manifest> valid(List<Manifest> manifests) {
+        for (Manifest manifest : manifests.stream().filter(Manifest::isOurs).toList()) {
+            List<Finding> problems = reports.containsKey(manifest.id())
+                    ? List.of(new Finding(
+                            "Duplicate",
+                            "metadata.name: the files have this resource twice, and the later one would replace the"
+                                    + " other. Remove one, or preview the files one by one"))
+                    : CrdCheck.of(manifest.json()).stream().map(Finding::of).toList();
+            if (problems.isEmpty()) {
+                problems = unreadable(manifest);
+            }
+            if (!problems.isEmpty()) {
+                refused.add(manifest.id());
+            }
+            reports.put(
+                    manifest.id(),
+                    ResourceReport.of(manifest.id(), Change.UNKNOWN).problems(problems).build());
+        }
+        return manifests.stream()
+                .filter(manifest -> !manifest.isOurs() || !refused.contains(manifest.id()))
+                .toList();
+    }
+
+    private static List<Finding> unreadable(Manifest manifest) {
+        HasMetadata resource =
+                new Resources(List.of(manifest), id -> true).get(manifest.id()).orElseThrow();
+        return Unreadable.in(resource).stream()
+                .map(field -> new Finding("Unreadable", field + ": the operator cannot read this value: correct it"))
+                .toList();
+    }
+
+    private List<Manifest> existing(List<Manifest> manifests) {
+        List<String> namespaces = manifests.stream()
+                .filter(Manifest::isOurs)
+                .map(manifest -> manifest.id().namespace())
+                .distinct()
+                .toList();
+        List<Manifest> existing = new ArrayList<>();
+        for (String namespace : namespaces) {
+            RELATED.forEach(kind -> baseline.existing(kind, namespace).ifPresent(existing::addAll));
+        }
+        return existing;
+    }
+
+    private ResourceReport completed(ResourceReport report, Resources resources) {
+        HasMetadata resource = resources.get(report.id()).orElseThrow();
+        List<Finding> problems = new ArrayList<>(new SpecChecks(resources).problems(resource));
+        List<Finding> warnings = new ArrayList<>();
+        List<String> unchecked = new ArrayList<>();
+        References.resources(resource).forEach((field, id) -> {
+            if (resources.get(id).isEmpty() && !refused.contains(id)) {
+                missing(field, id, warnings, unchecked);
+            }
+        });
+        if (withChecklist && report.problems().isEmpty()) {
+            warnings.addAll(Checklist.warnings(resource, resources));
+        }
+        return ResourceReportBuilder.builder(report)
+                .problems(both(report.problems(), problems))
+                .warnings(both(report.warnings(), warnings))
+                .unchecked(both(report.unchecked(), unchecked))
+                .build();
+    }
+
+    /** Adds a line for a resource that a spec names, and that will not exist or is not known. */
+    private void missing(String field, ResourceId id, List<Finding> warnings, List<String> unchecked) {
+        String named = id.kind() + " " + id.name();
+        if (reports.containsKey(id)) {
+            warnings.add(new Finding("ReferenceMissing", field + ": " + named + " is deleted by this change"));
+            return;
+        }
+        Optional<List<Manifest>> existing = baseline.existing(id.kind(), id.namespace());
+        List<String> names = Stream.concat(
+                        reports.keySet().stream(),
+                        existing.orElse(List.of()).stream().map(Manifest::id))
+                .filter(other -> other.kind().equals(id.kind()) && other.namespace().equals(id.namespace()))
+                .map(ResourceId::name)
+                .toList();
+        if (names.contains(id.name())) {
+            return;
+        }
+        Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
+        if (existing.isPresent() || advice.isPresent()) {
+            warnings.add(new Finding("ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
+        } else {
+            unchecked.add(field + ": " + named + " is not in the files");
+        }
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}

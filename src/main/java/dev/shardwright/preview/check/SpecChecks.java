@@ -1,0 +1,102 @@
+package dev.shardwright.preview.check;
+
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.connection.ExternalCluster;
+import dev.shardwright.content.ContentSpecCheck;
+import dev.shardwright.kubernetes.errors.SpecProblem;
+import dev.shardwright.lifecycle.LifecycleSpecCheck;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.Resources;
+import dev.shardwright.snapshot.migration.MigrationSpecCheck;
+import dev.shardwright.snapshot.repository.RepositorySpecCheck;
+import dev.shardwright.snapshot.restore.RestoreSpecCheck;
+import dev.shardwright.snapshot.schedule.ScheduleSpecCheck;
+import dev.shardwright.user.UserSpecCheck;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the code of each kind for the problems of a spec. The baseline does that for the pods of an ElasticCluster and of a
+ * Kibana, because their rules depend on what runs.
+ */
+record SpecChecks(Resources resources) {
+
+    List<Finding> problems(HasMetadata resource) {
+        List<SpecProblem> problems = new ArrayList<>(ofKind(resource));
+        References.clusters(resource).forEach((field, cluster) -> {
+            if (cluster.external() != null) {
+                ExternalCluster.problem(cluster.external())
+                        .ifPresent(why -> problems.add(new SpecProblem(ConnectionReason.InvalidSpec, field + "." + why)));
+            }
+        });
+        return problems.stream().map(Finding::of).toList();
+    }
+
+    private List<SpecProblem> ofKind(HasMetadata resource) {
+        return switch (resource) {
+            case SnapshotRepository repository -> repository(repository);
+            case SnapshotSchedule schedule -> ScheduleSpecCheck.problems(schedule.getSpec());
+            case Restore restore -> restore(restore);
+            case Migration migration -> invalid(MigrationSpecCheck.problem(migration));
+            case IndexLifecycle lifecycle -> LifecycleSpecCheck.problems(lifecycle.getSpec());
+            case ClusterContent content -> ContentSpecCheck.problems(content.getSpec());
+            case ElasticUser user -> user(user);
+            default -> List.of();
+        };
+    }
+
+    private List<SpecProblem> repository(SnapshotRepository repository) {
+        return RepositorySpecCheck.problems(
+                repository,
+                resources.beside(SnapshotRepository.class, repository),
+                resources
+                        .cluster(repository, repository.getSpec())
+                        .map(cluster -> new IdentitySupport(cluster.getSpec().version(), false)));
+    }
+
+    private List<SpecProblem> restore(Restore restore) {
+        RestoreSpec spec = restore.getSpec();
+        List<SpecProblem> problems =
+                new ArrayList<>(invalid(RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())));
+        Optional<RepositoryRef> reference = spec.repositoryRef() != null
+                ? Optional.of(spec.repositoryRef())
+                : resources
+                        .find(Snapshot.class, restore, spec.snapshotRef().name())
+                        .map(snapshot -> snapshot.getSpec().repositoryRef());
+        reference
+                .flatMap(found -> resources.find(SnapshotRepository.class, restore, found.name()))
+                .ifPresent(repository -> problems.addAll(invalid(RestoreSpecCheck.ofRepository(spec, repository))));
+        return problems;
+    }
+
+    private List<SpecProblem> user(ElasticUser user) {
+        // A user without a namespace can be applied to that of its cluster, where it needs no grant.
+        Optional<ElasticCluster> cluster = user.getMetadata().getNamespace().isEmpty()
+                ? Optional.empty()
+                : resources.find(
+                        ElasticCluster.class,
+                        user.clusterNamespace(),
+                        user.getSpec().clusterRef().name());
+        return UserSpecCheck.problem(user, cluster).stream().toList();
+    }
+
+    private static List<SpecProblem> invalid(Optional<String> problem) {
+        return problem.map(message -> new SpecProblem(SnapshotReason.InvalidSpec, message)).stream()
+                .toList();
+    }
+}

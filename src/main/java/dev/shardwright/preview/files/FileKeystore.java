@@ -1,0 +1,92 @@
+package dev.shardwright.preview.files;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.SecureSettingsRef;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.resources.AzureClients;
+import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.cluster.security.SuppliedSecrets;
+import dev.shardwright.cluster.security.SuppliedSecrets.Keystore;
+import dev.shardwright.elasticsearch.repository.ClientCredentials;
+import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.preview.ManifestSecret;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The keystore of a cluster, as far as files show it. A Secret that is not in the files is taken to stay as it is, and to
+ * have entries that nodes cannot reload.
+ *
+ * @param secrets by name; empty for a Secret that is not in the files
+ */
+record FileKeystore(
+        ElasticCluster cluster, List<SnapshotRepository> repositories, Function<String, Optional<Secret>> secrets) {
+
+    /** The keystore that follows a stored one. */
+    Keystore after(Optional<Secret> stored, Observation seen, Instant now) {
+        Keystore keystore = new SuppliedSecrets(cluster, this::secretOrStandIn, now)
+                .keystore(stored, needs(stored).keeping(AzureClients.in(seen.statefulSets())), seen.versions());
+        // Other problems are about entries that the settings need, and an unknown Secret can have them.
+        List<Problem> certain = keystore.problems().stream()
+                .filter(problem -> unknownSecrets().isEmpty() || problem.message().startsWith("spec.secureSettings"))
+                .toList();
+        return new Keystore(keystore.secret(), keystore.generation(), certain);
+    }
+
+    /** The Secrets of spec.secureSettings of which not even the keys are known. */
+    List<String> unknownSecrets() {
+        return cluster.getSpec().secureSettings().stream()
+                .filter(ref -> ref.entries().isEmpty() && secrets.apply(ref.secretName()).isEmpty())
+                .map(SecureSettingsRef::secretName)
+                .toList();
+    }
+
+    private RepositoryNeeds needs(Optional<Secret> stored) {
+        IdentitySupport support = new IdentitySupport(cluster.getSpec().version(), false);
+        List<SnapshotRepository> supported = repositories.stream()
+                .filter(repository -> support.refusal(repository).isEmpty())
+                .toList();
+        Map<String, String> entries = new TreeMap<>(
+                RepositoryKeys.of(supported, any -> true, secrets, stored).keystore());
+        for (SnapshotRepository repository : supported) {
+            Optional<ClientCredentials> credentials =
+                    RepositoryTypes.of(repository.getSpec()).credentials(repository);
+            if (credentials.isPresent() && secrets.apply(credentials.get().secretName()).isEmpty()) {
+                for (String key : credentials.get().keys()) {
+                    entries.put(credentials.get().prefix() + key, value(credentials.get().secretName(), key));
+                }
+            }
+        }
+        return new RepositoryNeeds(!repositories.isEmpty(), entries);
+    }
+
+    private Optional<Secret> secretOrStandIn(String name) {
+        Optional<Secret> known = secrets.apply(name);
+        if (known.isPresent()) {
+            return known;
+        }
+        Map<String, String> data = new TreeMap<>();
+        for (SecureSettingsRef ref : cluster.getSpec().secureSettings()) {
+            if (ref.secretName().equals(name)) {
+                ref.entriesOf(Set.of("secret-" + Digest.shortOf(name)))
+                        .forEach(entry -> data.put(entry.key(), value(name, entry.key())));
+            }
+        }
+        return Optional.of(ManifestSecret.of(cluster.getMetadata().getNamespace(), name, data));
+    }
+
+    private static String value(String secret, String key) {
+        return ManifestSecret.encoded(key + " of " + secret);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.shardwright.preview.files;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.EffectiveSpec;
+import dev.shardwright.cluster.NodeIdentities;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.VolumeSizes;
+import dev.shardwright.cluster.resources.PodInputs;
+import dev.shardwright.cluster.security.SuppliedSecrets;
+import dev.shardwright.cluster.security.SuppliedSecrets.Keystore;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the planner decides for the manifest of a cluster.
+ *
+ * @param effective the cluster with what the operator adds to its spec
+ * @param problems why the operator would not apply the spec
+ * @param shrunk a volume that cannot become smaller. It does not stop the other changes
+ */
+record FilePlan(
+        FileKeystore source,
+        ElasticCluster effective,
+        NodeIdentities identities,
+        Keystore keystore,
+        List<NodePlan> nodes,
+        List<Problem> problems,
+        Optional<Problem> shrunk) {
+
+    /** The other problems of a plan are about things that files do not have, such as the health of the cluster. */
+    private static final Set<ConditionReason> OF_SPEC =
+            Set.of(ConditionReason.InvalidSpec, ConditionReason.InvalidPodTemplate);
+
+    /** @param before the plan whose result runs; empty for a new cluster */
+    static FilePlan of(FileKeystore source, Optional<FilePlan> before, Instant now) {
+        ElasticCluster asked = new ElasticCluster();
+        asked.setMetadata(source.cluster().getMetadata());
+        asked.setSpec(source.cluster().getSpec());
+        Observation found = RunningCluster.nothing();
+        Optional<Secret> stored = Optional.empty();
+        if (before.isPresent()) {
+            asked.setStatus(RunningCluster.status(before.get().effective()));
+            found = RunningCluster.of(before.get().effective(), before.get().keystore().generation());
+            stored = before.get().keystore().secret();
+        }
+        EffectiveSpec.Draft draft = EffectiveSpec.draft(asked, source.repositories(), found);
+        Keystore keystore = source.after(stored, found, now);
+        Observation seen = found.with(keystore.generation(), Optional.empty());
+        ElasticCluster effective = draft.complete(seen).cluster();
+        Plan plan = Planner.plan(effective, seen, now);
+
+        List<Problem> problems = new ArrayList<>();
+        plan.problems().stream()
+                .filter(problem -> OF_SPEC.contains(problem.reason()))
+                .forEach(problems::add);
+        problems.addAll(keystore.problems());
+        problems.addAll(new SuppliedSecrets(asked, source.secrets(), now).problems());
+        return new FilePlan(
+                source,
+                effective,
+                draft.identities(),
+                keystore,
+                plan.nodes(),
+                problems,
+                VolumeSizes.shrunk(effective, seen, plan.nodes()));
+    }
+
+    /** The cluster as it is in the file. */
+    ElasticCluster asked() {
+        return source.cluster();
+    }
+
+    /** The number of nodes that run with this spec. */
+    int runningNodes() {
+        return effective.getSpec().hibernate() ? 0 : effective.getSpec().totalReplicas();
+    }
+
+    Optional<NodePool> pool(String name) {
+        return effective.getSpec().pool(name);
+    }
+
+    PodInputs inputs(String pool) {
+        return PodInputs.of(effective, pool(pool).orElseThrow(), keystore.generation());
+    }
+}

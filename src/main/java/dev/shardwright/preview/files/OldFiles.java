@@ -1,0 +1,214 @@
+package dev.shardwright.preview.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.ClusterResources;
+import dev.shardwright.cluster.NodeIdentities;
+import dev.shardwright.cluster.security.RepositoryKeys;
+import dev.shardwright.preview.Baseline;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.Resources;
+import dev.shardwright.preview.kibana.KibanaChange;
+import dev.shardwright.preview.kibana.KibanaState;
+import dev.shardwright.preview.schema.CrdCheck;
+import dev.shardwright.preview.schema.Violation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compares manifests with earlier ones, which are taken to be what runs. It sends no request. */
+public final class OldFiles implements Baseline {
+    private static final JsonNode STARTED =
+            JsonNodeFactory.instance.objectNode().put("startedAt", Instant.EPOCH.toString());
+
+    private final String namespace;
+    private final ClusterReports clusters;
+
+    /** The change of a resource that the old files do not have. */
+    private final Change ofOthers;
+
+    private final Map<ResourceId, Manifest> ours = new LinkedHashMap<>();
+    private final Set<ResourceId> invalid = new HashSet<>();
+    private final List<Manifest> foreign = new ArrayList<>();
+    private final Resources before;
+
+    private OldFiles(List<Manifest> old, Change ofOthers, String namespace, Instant now) {
+        this.namespace = namespace;
+        this.ofOthers = ofOthers;
+        this.clusters = new ClusterReports(now);
+        List<Manifest> usable = new ArrayList<>();
+        for (Manifest manifest : old) {
+            if (!manifest.isOurs()) {
+                foreign.add(manifest);
+                usable.add(manifest);
+                continue;
+            }
+            ours.put(manifest.id(), manifest);
+            if (CrdCheck.of(manifest.json()).isEmpty()) {
+                usable.add(manifest);
+            } else {
+                invalid.add(manifest.id());
+            }
+        }
+        this.before = new Resources(usable, id -> false);
+    }
+
+    /** @param namespace for manifests that name none; can be empty */
+    public static OldFiles of(List<Manifest> old, String namespace, Instant now) {
+        return new OldFiles(old, Change.NEW, namespace, now);
+    }
+
+    /** Without earlier files, only the problems of the new ones are found. */
+    public static OldFiles none(String namespace, Instant now) {
+        return new OldFiles(List.of(), Change.UNKNOWN, namespace, now);
+    }
+
+    @Override
+    public String defaultNamespace() {
+        return namespace;
+    }
+
+    @Override
+    public List<ResourceReport> compare(List<Manifest> manifests) {
+        // Nodes keep what they have from a Secret that is gone.
+        List<Manifest> all = new ArrayList<>(foreign);
+        all.addAll(manifests);
+        Resources after = new Resources(all, id -> !ours.containsKey(id));
+        List<ResourceReport> reports = new ArrayList<>();
+        for (Manifest manifest : manifests) {
+            if (manifest.isOurs()) {
+                reports.add(report(manifest, after));
+            }
+        }
+        for (ResourceId id : ours.keySet()) {
+            if (after.get(id).isEmpty() && !invalid.contains(id)) {
+                reports.add(deleted(id, after));
+            }
+        }
+        return reports;
+    }
+
+    @Override
+    public Optional<List<Manifest>> existing(String kind, String inNamespace) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+
+    /** What runs is older than an invalid manifest. */
+    static ResourceReportBuilder afterInvalid(ResourceReportBuilder report) {
+        return report.change(Change.UNKNOWN)
+                .unchecked(List.of("what changes, because the old manifest is not valid, and was never applied."
+                        + " Compare with the last valid one, or use preview with the cluster"));
+    }
+
+    private ResourceReport report(Manifest manifest, Resources after) {
+        ResourceId id = manifest.id();
+        ResourceReportBuilder report = ResourceReport.of(id, ofOthers);
+        HasMetadata resource = after.get(id).orElseThrow();
+        Optional<HasMetadata> old = invalid.contains(id) ? Optional.empty() : before.get(id);
+        if (invalid.contains(id)) {
+            afterInvalid(report);
+        } else if (old.isPresent()) {
+            report.change(isSame(ours.get(id), manifest) ? Change.UNCHANGED : Change.CHANGED);
+        }
+        if (resource instanceof ElasticCluster cluster) {
+            if (old.isPresent()) {
+                clusters.changed(keystore((ElasticCluster) old.get(), before), keystore(cluster, after), report);
+            } else {
+                clusters.alone(keystore(cluster, after), report);
+            }
+        } else if (resource instanceof Kibana kibana) {
+            KibanaChange.describe(
+                    old.map(earlier -> KibanaState.of((Kibana) earlier, before)), KibanaState.of(kibana, after), report);
+        } else if (resource instanceof SnapshotRepository repository) {
+            ofRepository(repository, after, report);
+            old.ifPresent(earlier -> ofRepository((SnapshotRepository) earlier, after, report));
+        }
+        if (old.isPresent() && report.change() != Change.UNCHANGED) {
+            return withRefusedChanges(manifest, old.get(), report.build());
+        }
+        return report.build();
+    }
+
+    /** Adds what the CRD says about the change. Some of its rules read the status, which a file does not have. */
+    private ResourceReport withRefusedChanges(Manifest manifest, HasMetadata old, ResourceReport report) {
+        Manifest earlier = ours.get(manifest.id());
+        boolean ran = old instanceof ElasticCluster && report.change() == Change.CHANGED;
+        JsonNode status = ran ? RunningCluster.statusJson((ElasticCluster) old) : MissingNode.getInstance();
+        List<Violation> refused = CrdCheck.ofChange(earlier.json(), status, manifest.json());
+        if (!refused.isEmpty()) {
+            return ResourceReport.of(report.id(), report.change())
+                    .nodes(report.nodes())
+                    .problems(refused.stream().map(Finding::of).toList())
+                    .build();
+        }
+        if (old instanceof ElasticCluster) {
+            return report;
+        }
+        List<Finding> warnings = new ArrayList<>(report.warnings());
+        for (Violation later : CrdCheck.ofChange(earlier.json(), STARTED, manifest.json())) {
+            warnings.add(new Finding(later.type().name(), later.message() + " (only if it has started)"));
+        }
+        return ResourceReportBuilder.builder(report).warnings(warnings).build();
+    }
+
+    private ResourceReport deleted(ResourceId id, Resources after) {
+        ResourceReportBuilder report = ResourceReport.of(id, Change.DELETED);
+        HasMetadata old = before.get(id).orElseThrow();
+        if (old instanceof ElasticCluster cluster) {
+            clusters.deleted(keystore(cluster, before), report);
+        } else if (old instanceof Kibana kibana) {
+            KibanaChange.deleted(kibana, report);
+        } else if (old instanceof SnapshotRepository repository) {
+            ofRepository(repository, after, report);
+        }
+        return report.build();
+    }
+
+    /** What a repository does to nodes is in the report of its cluster, if the files have that. */
+    private void ofRepository(SnapshotRepository repository, Resources after, ResourceReportBuilder report) {
+        boolean reachesPods = RepositoryKeys.secretName(repository).isPresent()
+                || NodeIdentities.aws(repository).isPresent()
+                || NodeIdentities.azure(repository).isPresent();
+        if (reachesPods
+                && report.change() != Change.UNCHANGED
+                && report.change() != Change.UNKNOWN
+                && after.cluster(repository, repository.getSpec()).isEmpty()
+                && before.cluster(repository, repository.getSpec()).isEmpty()) {
+            report.change(Change.UNKNOWN)
+                    .unchecked(List.of("whether its keys or its identity restart the nodes of ElasticCluster "
+                            + repository.getSpec().clusterName() + ". Add the manifest of the cluster to both sides"));
+        }
+    }
+
+    private static FileKeystore keystore(ElasticCluster cluster, Resources resources) {
+        return new FileKeystore(
+                cluster,
+                ClusterResources.ranked(resources.repositories(cluster)),
+                name -> resources.secret(cluster, name));
+    }
+
+    private static boolean isSame(Manifest old, Manifest manifest) {
+        JsonNode one = CrdCheck.stored(old.json());
+        JsonNode other = CrdCheck.stored(manifest.json());
+        return List.of("/spec", "/metadata/labels", "/metadata/annotations").stream()
+                .allMatch(part -> one.at(part).equals(other.at(part)));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.shardwright.preview.output;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PoolChange;
+import dev.shardwright.preview.Preview;
+import dev.shardwright.preview.ResourceReport;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+
+/** The preview for programs. The names are written out here, so that renaming a record does not change them. */
+final class JsonPreview {
+    private static final JsonMapper JSON =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    private JsonPreview() {}
+
+    static String of(Preview preview) {
+        ObjectNode root = JSON.createObjectNode().put("result", preview.result().name());
+        ArrayNode resources = root.putArray("resources");
+        preview.reports().forEach(report -> resources.add(resource(report, preview.of(report))));
+        preview.unchecked().forEach(root.putArray("unchecked")::add);
+        try {
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ObjectNode resource(ResourceReport report, Preview.Result result) {
+        ObjectNode resource = JSON.createObjectNode()
+                .put("kind", report.id().kind())
+                .put("namespace", report.id().namespace())
+                .put("name", report.id().name())
+                .put("result", result.name())
+                .put("change", report.change().name().toLowerCase(Locale.ROOT))
+                .put("nodes", report.nodes());
+        ArrayNode pools = resource.putArray("pools");
+        for (PoolChange change : report.pools()) {
+            ObjectNode pool = pools.addObject().put("pool", change.pool()).put("action", change.action().word());
+            change.nodes().forEach(pool.putArray("nodes")::add);
+            change.causes().forEach(pool.putArray("causes")::add);
+        }
+        findings(report.problems(), resource.putArray("problems"));
+        findings(report.warnings(), resource.putArray("warnings"));
+        report.blocked().forEach(resource.putArray("blocked")::add);
+        report.notes().forEach(resource.putArray("notes")::add);
+        report.unchecked().forEach(resource.putArray("unchecked")::add);
+        return resource;
+    }
+
+    private static void findings(List<Finding> findings, ArrayNode into) {
+        for (Finding finding : findings) {
+            into.addObject()
+                    .put("reason", finding.reason())
+                    .put("message", finding.message())
+                    .put("place", finding.place());
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package dev.shardwright.snapshot.migration;
+
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.snapshot.restore.RestoreSpecCheck;
+import java.util.Optional;
+
+/** Finds the mistakes in the spec of a Migration that need no request. */
+public final class MigrationSpecCheck {
+    private MigrationSpecCheck() {}
+
+    /** The first problem. */
+    public static Optional<String> problem(Migration migration) {
+        MigrationSpec spec = migration.getSpec();
+        return RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())
+                .or(() -> TargetPreparation.problem(spec))
+                .or(new TrafficSwitch(migration)::problem);
+    }
+}
