@@ -1,10 +1,13 @@
-# A cluster as ECK leaves it: the resource "shop" with one node set, whose nodes have all roles. No ECK runs.
-# SourceCluster fills in the placeholders, and adds the owner references of objects and claims.
+# A cluster as ECK leaves it: the resource "shop" with one node set, whose nodes have all roles. Compared with ECK 3.6.
+# Its scripts are left out, and so is the hook with which a pod waits 50 seconds before it stops.
+# EckManifests adds the owner references. A real ECK gets only the objects without its labels.
 apiVersion: elasticsearch.k8s.elastic.co/v1
 kind: Elasticsearch
 metadata:
   name: shop
-  annotations: {elasticsearch.k8s.elastic.co/cluster-uuid: "${CLUSTER_UUID}"}
+  annotations:
+    elasticsearch.k8s.elastic.co/cluster-uuid: "${CLUSTER_UUID}"
+    eck.k8s.elastic.co/orchestration-hints: '{"no_transient_settings":true,"service_accounts":true}'
 spec:
   version: ${VERSION}
   auth:
@@ -28,7 +31,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-elastic-user
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}", eck.k8s.elastic.co/credentials: "true"}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}", eck.k8s.elastic.co/credentials: "true", eck.k8s.elastic.co/watched: "true"}
 stringData:
   elastic: "${PASSWORD}"
 ---
@@ -36,33 +39,46 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-internal-users
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/credentials: "true"}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/credentials: "true", eck.k8s.elastic.co/watched: "true"}
 stringData:
   elastic-internal: "${INTERNAL_PASSWORD}"
+  elastic-internal-diagnostics: "${INTERNAL_PASSWORD}"
+  elastic-internal-monitoring: "${INTERNAL_PASSWORD}"
+  elastic-internal-pre-stop: "${INTERNAL_PASSWORD}"
   elastic-internal-probe: "${INTERNAL_PASSWORD}"
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-xpack-file-realm
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 stringData:
   users: |
     elastic:${PASSWORD_HASH}
     elastic-internal:${INTERNAL_HASH}
+    elastic-internal-diagnostics:${INTERNAL_HASH}
+    elastic-internal-monitoring:${INTERNAL_HASH}
+    elastic-internal-pre-stop:${INTERNAL_HASH}
     elastic-internal-probe:${INTERNAL_HASH}
     reporter:${REPORTER_HASH}
   users_roles: |
+    elastic-internal_cluster_manage:elastic-internal-pre-stop
+    elastic_internal_diagnostics_v85:elastic-internal-diagnostics
     elastic_internal_probe_user:elastic-internal-probe
+    remote_monitoring_collector:elastic-internal-monitoring
     report_reader:reporter
     superuser:elastic,elastic-internal
   roles.yml: |
+    elastic-internal_cluster_manage:
+      cluster: [manage]
+    elastic_internal_diagnostics_v85:
+      cluster: [monitor]
     elastic_internal_probe_user:
       cluster: [monitor]
     report_reader:
       cluster: [monitor]
       indices: [{names: ["*"], privileges: [read]}]
-  service_tokens: ""
+  service_tokens: "${SERVICE_TOKENS}"
 ---
 # The user's own Secret. The password of reporter exists only as a hash.
 apiVersion: v1
@@ -84,7 +100,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-http-ca-internal
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 stringData:
   tls.crt: "${HTTP_CA}"
   tls.key: "${HTTP_CA_KEY}"
@@ -93,7 +109,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-http-certs-internal
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 stringData:
   ca.crt: "${HTTP_CA}"
   tls.crt: "${HTTP_CERTIFICATE}"
@@ -103,7 +119,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-http-certs-public
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}"}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}", eck.k8s.elastic.co/watched: "true"}
 stringData:
   ca.crt: "${HTTP_CA}"
   tls.crt: "${HTTP_CERTIFICATE}"
@@ -112,7 +128,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-transport-ca-internal
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 stringData:
   tls.crt: "${TRANSPORT_CA}"
   tls.key: "${TRANSPORT_CA_KEY}"
@@ -121,7 +137,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-transport-certs-public
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}"}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/owner-kind: Elasticsearch, eck.k8s.elastic.co/owner-name: shop, eck.k8s.elastic.co/owner-namespace: "${NAMESPACE}", eck.k8s.elastic.co/watched: "true"}
 stringData:
   ca.crt: "${TRANSPORT_CA}"
 ---
@@ -129,7 +145,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-remote-ca
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 stringData:
   ca.crt: "${TRANSPORT_CA}"
 ---
@@ -137,7 +153,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-default-es-transport-certs
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default, eck.k8s.elastic.co/watched: "true"}
 # For each pod: <pod>.tls.crt and <pod>.tls.key.
 stringData: {ca.crt: "${TRANSPORT_CA}", ${NODE_CERTIFICATES}}
 ---
@@ -145,7 +161,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: shop-es-default-es-config
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default, eck.k8s.elastic.co/watched: "true"}
 stringData:
   elasticsearch.yml: |
     cluster:
@@ -163,6 +179,7 @@ stringData:
       store.allow_mmap: false
     path: {data: /usr/share/elasticsearch/data, logs: /usr/share/elasticsearch/logs}
     readiness.port: "8080"
+    xpack.license.upload.types: [trial, enterprise]
     xpack.security:
       enabled: "true"
       authc:
@@ -182,19 +199,30 @@ stringData:
         - /usr/share/elasticsearch/config/transport-certs/ca.crt
         - /usr/share/elasticsearch/config/transport-remote-certs/ca.crt
 ---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: shop-es-file-settings
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
+stringData:
+  settings.json: |
+    {"metadata": {"version": "1", "compatibility": "8.6.1"},
+     "state": {"cluster_settings": {}, "snapshot_repositories": {}, "slm": {}, "role_mappings": {}, "ilm": {}, "ingest_pipelines": {},
+               "index_templates": {"component_templates": {}, "composable_index_templates": {}}}}
+---
 # ECK writes the addresses of the master pods here. They become outdated while it is stopped.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: shop-es-unicast-hosts
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 data: {unicast_hosts.txt: "${SEED_HOSTS}"}
 ---
 apiVersion: v1
 kind: Service
 metadata:
   name: shop-es-http
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 spec:
   selector: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
   ports: [{name: https, port: 9200}]
@@ -203,7 +231,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: shop-es-internal-http
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 spec:
   selector: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
   ports: [{name: https, port: 9200}]
@@ -212,7 +240,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: shop-es-transport
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 spec:
   selector: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
   clusterIP: None
@@ -223,7 +251,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: shop-es-default
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default, eck.k8s.elastic.co/watched: "true"}
 spec:
   selector: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default}
   clusterIP: None
@@ -234,7 +262,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: shop-es-default
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, eck.k8s.elastic.co/watched: "true"}
 spec:
   minAvailable: ${MIN_AVAILABLE}
   selector: {matchLabels: {elasticsearch.k8s.elastic.co/cluster-name: shop}}
@@ -243,7 +271,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: shop-es-default
-  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default}
+  labels: {common.k8s.elastic.co/type: elasticsearch, elasticsearch.k8s.elastic.co/cluster-name: shop, elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default, eck.k8s.elastic.co/watched: "true"}
 spec:
   replicas: ${REPLICAS}
   serviceName: shop-es-default
@@ -255,6 +283,7 @@ spec:
     metadata:
       labels:
         common.k8s.elastic.co/type: elasticsearch
+        eck.k8s.elastic.co/watched: "true"
         elasticsearch.k8s.elastic.co/cluster-name: shop
         elasticsearch.k8s.elastic.co/statefulset-name: shop-es-default
         elasticsearch.k8s.elastic.co/version: ${VERSION}
@@ -319,7 +348,9 @@ spec:
         - {name: elastic-internal-http-certificates, mountPath: /usr/share/elasticsearch/config/http-certs, readOnly: true}
         - {name: elastic-internal-transport-certificates, mountPath: /usr/share/elasticsearch/config/transport-certs, readOnly: true}
         - {name: elastic-internal-remote-certificate-authorities, mountPath: /usr/share/elasticsearch/config/transport-remote-certs/, readOnly: true}
+        - {name: file-settings, mountPath: /usr/share/elasticsearch/config/operator, readOnly: true}
       volumes:
+      - {name: file-settings, secret: {secretName: shop-es-file-settings}}
       - {name: elasticsearch-logs, emptyDir: {}}
       - {name: elastic-internal-elasticsearch-config-local, emptyDir: {}}
       - {name: elastic-internal-elasticsearch-config, secret: {secretName: shop-es-default-es-config}}

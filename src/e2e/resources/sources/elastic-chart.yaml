@@ -1,10 +1,11 @@
 # A release "logs" of Elastic's Helm chart 8.x with its default names. All nodes share one certificate for HTTP and
-# transport, and the key of its CA is gone. The user elastic is in the reserved realm.
+# transport, and the key of its CA is gone. The user elastic is in the reserved realm. Compared with the chart 8.5.1.
 apiVersion: v1
 kind: Secret
 metadata:
   name: elasticsearch-master-certs
   labels: {app: elasticsearch-master, chart: elasticsearch, release: logs, heritage: Helm, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: logs, meta.helm.sh/release-namespace: "${NAMESPACE}"}
 type: kubernetes.io/tls
 stringData: {ca.crt: "${HTTP_CA}", tls.crt: "${HTTP_CERTIFICATE}", tls.key: "${HTTP_KEY}"}
 ---
@@ -13,6 +14,7 @@ kind: Secret
 metadata:
   name: elasticsearch-master-credentials
   labels: {app: elasticsearch-master, chart: elasticsearch, release: logs, heritage: Helm, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: logs, meta.helm.sh/release-namespace: "${NAMESPACE}"}
 stringData:
   username: elastic
   password: "${PASSWORD}"
@@ -22,6 +24,7 @@ kind: Service
 metadata:
   name: elasticsearch-master
   labels: {app: elasticsearch-master, chart: elasticsearch, release: logs, heritage: Helm, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: logs, meta.helm.sh/release-namespace: "${NAMESPACE}"}
 spec:
   selector: {app: elasticsearch-master, chart: elasticsearch, release: logs}
   ports: [{name: http, port: 9200}, {name: transport, port: 9300}]
@@ -31,6 +34,7 @@ kind: Service
 metadata:
   name: elasticsearch-master-headless
   labels: {app: elasticsearch-master, chart: elasticsearch, release: logs, heritage: Helm, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: logs, meta.helm.sh/release-namespace: "${NAMESPACE}"}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -42,6 +46,7 @@ kind: PodDisruptionBudget
 metadata:
   name: elasticsearch-master-pdb
   labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: logs, meta.helm.sh/release-namespace: "${NAMESPACE}"}
 spec:
   maxUnavailable: 1
   selector: {matchLabels: {app: elasticsearch-master}}
@@ -118,3 +123,12 @@ spec:
   volumeClaimTemplates:
   - metadata: {name: elasticsearch-master}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+# Helm's record of the release, without its contents.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: sh.helm.release.v1.logs.v1
+  labels: {owner: helm, name: logs, status: deployed, version: "1"}
+type: helm.sh/release.v1
+stringData: {release: ""}

@@ -31,7 +31,7 @@ final class TakeoverSection implements Section {
                 TestNamespace namespace = installation.namespace("takeover");
                 SourceCluster old = SourceCluster.start(namespace, SOURCE)) {
             old.fill(INDEX);
-            SourceApplication application = SourceApplication.start(namespace, SOURCE, INDEX);
+            SourceApplication application = SourceApplication.start(old, INDEX);
             double takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes")
                     .succeed()
                     .seconds();

@@ -17,11 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** One Kibana of a cluster, as a user sees it. Requests go through its Service, from a node of the cluster. */
-public final class KibanaResource {
+public final class KibanaResource implements KibanaApi {
     /** For a pod to start and to migrate saved objects, also with the official image. */
     public static final Duration START = Duration.ofMinutes(4);
-
-    private static final String SERVER_LOG = "{\"name\": \"log\", \"connector_type_id\": \".server-log\"}";
 
     private final Cluster cluster;
     private final String name;
@@ -130,22 +128,10 @@ public final class KibanaResource {
         Waiting.until("pods of " + name + " gone", START, this::state, () -> pods().isEmpty());
     }
 
-    /** Creates a connector, whose secrets Kibana encrypts, and returns its id. */
-    public String createConnector() {
-        return send("POST", "/api/actions/connector", SERVER_LOG).path("id").asText();
-    }
-
-    /** Whether Kibana can run the connector. This requires that it can decrypt the connector's secrets. */
-    public boolean runsConnector(String id) {
-        return send("POST", "/api/actions/connector/" + id + "/_execute", "{\"params\": {\"message\": \"hello\"}}")
-                .path("status")
-                .asText()
-                .equals("ok");
-    }
-
     /**
      * Sends a request as the user elastic, over verified TLS. Retries, because a new Service is not reachable at once.
      */
+    @Override
     public JsonNode send(String method, String path, String body) {
         return Serialization.unmarshal(
                 shell("""

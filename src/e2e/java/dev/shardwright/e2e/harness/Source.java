@@ -36,7 +36,7 @@ public enum Source {
     private final List<String> statefulSets;
 
     Source(String file, String clusterName, String service, Map<String, String> podLabels, String... statefulSets) {
-        this.file = "sources/" + file + ".yaml";
+        this.file = "sources/" + file;
         this.clusterName = clusterName;
         this.service = service;
         this.podLabels = podLabels;
@@ -44,7 +44,11 @@ public enum Source {
     }
 
     String file() {
-        return file;
+        return file + ".yaml";
+    }
+
+    String kibanaFile() {
+        return file + "-kibana.yaml";
     }
 
     /** The setting cluster.name. */

@@ -16,39 +16,53 @@ public final class SourceApplication {
     private static final String WRITTEN = "written ";
 
     private final TestNamespace namespace;
+    private final String url;
     private final String index;
 
-    private SourceApplication(TestNamespace namespace, String index) {
+    private SourceApplication(TestNamespace namespace, String url, String index) {
         this.namespace = namespace;
+        this.url = url;
         this.index = index;
     }
 
     /** Returns after its first write. It runs until the namespace is deleted. */
-    public static SourceApplication start(TestNamespace namespace, Source source, String index) {
-        String authority =
-                switch (source) {
-                    case ECK -> namespace.secret("shop-es-http-certs-public", "ca.crt");
-                    case ELASTIC_CHART -> namespace.secret("elasticsearch-master-certs", "ca.crt");
-                    case BITNAMI -> "";
-                };
+    public static SourceApplication start(SourceCluster cluster, String index) {
+        TestNamespace namespace = cluster.namespace();
+        Source source = cluster.source();
         namespace.apply(Template.fill(
                 "parts/takeover-client.yaml",
                 Map.of(
                         "IMAGE",
                         AVAILABLE.image(),
                         "URL",
-                        (source.hasSecurity() ? "https://" : "http://") + source.service() + ":9200/" + index,
+                        url(source) + "/" + index,
                         "OPTIONS",
-                        source.hasSecurity() ? "--cacert /tmp/ca.crt --user elastic:" + SourceCluster.PASSWORD : "",
+                        source.hasSecurity() ? "--cacert /tmp/ca.crt --user elastic:" + cluster.password() : "",
                         "AUTHORITY",
-                        Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)))));
-        SourceApplication application = new SourceApplication(namespace, index);
+                        Base64.getEncoder().encodeToString(cluster.authority().getBytes(UTF_8)))));
+        SourceApplication application = new SourceApplication(namespace, url(source), index);
         Waiting.until("the application to start", Duration.ofMinutes(2), () -> "", () -> namespace
                 .pod("application")
                 .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
                 .isPresent());
         application.awaitWrite();
         return application;
+    }
+
+    private static String url(Source source) {
+        return (source.hasSecurity() ? "https://" : "http://") + source.service() + ":9200";
+    }
+
+    /** The HTTP status of a login with this API key at the old address. */
+    public int statusWithKey(String encoded) {
+        return Integer.parseInt(shell("""
+                curl -sS -o /dev/null -w '%%{http_code}' --cacert /tmp/ca.crt -H 'Authorization: ApiKey %s' \\
+                  %s/_security/_authenticate
+                """.formatted(encoded, url)));
+    }
+
+    String shell(String script) {
+        return Exec.shell(namespace.client(), namespace.name(), "application", "client", script);
     }
 
     /** Asserts that it still writes, and that no request has failed twice in a row. */

@@ -1,26 +1,18 @@
 package dev.shardwright.e2e.harness;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /**
- * A running cluster of another owner, on the newest version. Neither ECK nor Helm runs: only their objects exist.
+ * A running cluster of another owner, on the newest version. Its {@link SourceOwner} creates the objects.
  *
  * <pre>{@code
  * try (SourceCluster old = SourceCluster.start(namespace, Source.ECK)) {
@@ -31,14 +23,10 @@ import java.util.Map;
  * <ul>
  *   <li>{@link #elastic} asks the pods that the clients' Service selects at that moment, with the old password and the
  *       old CA. {@link #nodes} asks the old owner's pods.
- *   <li>As with a stopped ECK, the seed hosts of ECK's nodes are the addresses that the pods had at the start.
  *   <li>{@link #close} sets the volumes back to the reclaim policy Delete, so that they go with the namespace.
  * </ul>
  */
 public final class SourceCluster implements AutoCloseable {
-    /** Of the user elastic, in the sources with security. */
-    public static final String PASSWORD = "password-of-elastic";
-
     /** Of the user reporter in {@link Source#ECK}. No Secret contains it. */
     public static final String REPORTER_PASSWORD = "password-of-reporter";
 
@@ -50,14 +38,16 @@ public final class SourceCluster implements AutoCloseable {
     private final TestNamespace namespace;
     private final KubernetesClient client;
     private final Source source;
-    private final Map<String, String> values;
+    private final SourceOwner owner;
+    private String password = "";
+    private String authority = "";
     private List<String> volumes = List.of();
 
     private SourceCluster(TestNamespace namespace, Source source, int nodes) {
         this.namespace = namespace;
         this.client = namespace.client();
         this.source = source;
-        this.values = SourceValues.of(source, namespace.name(), nodes);
+        this.owner = SourceOwner.of(source, namespace, SourceValues.of(source, namespace.name(), nodes));
     }
 
     /** Starts three nodes, and waits until they are ready and green. */
@@ -67,25 +57,57 @@ public final class SourceCluster implements AutoCloseable {
 
     /** For Bitnami, one of the nodes is the master, and the others are data nodes. */
     public static SourceCluster start(TestNamespace namespace, Source source, int nodes) {
-        if (source == Source.ECK) {
-            LocalKubernetes.requireBecauseIt("replaces a CRD of ECK");
-        }
         SourceCluster cluster = new SourceCluster(namespace, source, nodes);
-        cluster.apply();
+        Console.print("  the old owner in " + namespace.name() + ": " + cluster.owner.description());
+        cluster.owner.installCluster();
+        cluster.readLogin();
         cluster.awaitGreen(nodes);
         TestPlugin.refuseInOfficialRun(namespace, cluster::pods);
         cluster.volumes = cluster.claims().stream()
                 .map(claim -> claim.getSpec().getVolumeName())
                 .toList();
-        if (source == Source.ECK) {
-            cluster.recordFormation();
-        }
+        cluster.owner.recordFormation(cluster);
         return cluster;
     }
 
-    /** All its objects, as YAML. */
-    public String manifests() {
-        return Template.fill(source.file(), values);
+    /** Reads it once, as an application does that is never configured again. */
+    private void readLogin() {
+        if (source == Source.ECK) {
+            password = awaitSecret("shop-es-elastic-user", "elastic");
+            authority = awaitSecret("shop-es-http-certs-public", "ca.crt");
+        } else if (source == Source.ELASTIC_CHART) {
+            password = awaitSecret("elasticsearch-master-credentials", "password");
+            authority = awaitSecret("elasticsearch-master-certs", "ca.crt");
+        }
+    }
+
+    String awaitSecret(String secret, String key) {
+        Waiting.until("the Secret " + secret, Duration.ofMinutes(2), () -> "", () -> !namespace
+                .secret(secret, key)
+                .isEmpty());
+        return namespace.secret(secret, key);
+    }
+
+    public TestNamespace namespace() {
+        return namespace;
+    }
+
+    public Source source() {
+        return source;
+    }
+
+    SourceOwner owner() {
+        return owner;
+    }
+
+    /** Of the user elastic. It is empty without security. */
+    String password() {
+        return password;
+    }
+
+    /** Of the certificate for HTTP. It is empty without security. */
+    String authority() {
+        return authority;
     }
 
     public String uuid() {
@@ -106,7 +128,7 @@ public final class SourceCluster implements AutoCloseable {
 
     /** A client for the user elastic, as an application has it: for the pods that the Service selects now. */
     public Elastic elastic() {
-        return elastic("elastic", PASSWORD);
+        return elastic("elastic", password);
     }
 
     public Elastic elastic(String user, String password) {
@@ -120,7 +142,7 @@ public final class SourceCluster implements AutoCloseable {
 
     /** A client for the user elastic on the pods of the old owner. */
     public Elastic nodes() {
-        return Elastic.of(this::pods, () -> http("elastic", PASSWORD));
+        return Elastic.of(this::pods, () -> http("elastic", password));
     }
 
     /** Waits until all pods of the old owner are ready, and the cluster is green with this number of nodes. */
@@ -169,64 +191,13 @@ public final class SourceCluster implements AutoCloseable {
         }
     }
 
-    private void apply() {
-        if (source == Source.ECK) {
-            applyOwned();
-        } else {
-            namespace.apply(manifests());
-        }
-    }
-
-    /** ECK owns its objects, except those with a label for the owner. */
-    private OwnerReference applyOwned() {
-        client.resource(Template.fill("sources/eck-crd.yaml", Map.of()))
-                .forceConflicts()
-                .serverSideApply();
-        List<HasMetadata> objects = client.load(
-                        new ByteArrayInputStream(manifests().getBytes(UTF_8)))
-                .items();
-        HasMetadata resource = objects.getFirst();
-        Waiting.until(
-                "the kind Elasticsearch", Duration.ofMinutes(1), () -> "", () -> namespace.apply(resource) != null);
-        OwnerReference owner = new OwnerReferenceBuilder()
-                .withApiVersion(resource.getApiVersion())
-                .withKind(resource.getKind())
-                .withName(resource.getMetadata().getName())
-                .withUid(namespace.apply(resource).getMetadata().getUid())
-                .build();
-        for (HasMetadata object : objects.subList(1, objects.size())) {
-            Map<String, String> labels = object.getMetadata().getLabels();
-            if (labels.containsKey("common.k8s.elastic.co/type")
-                    && !labels.containsKey("eck.k8s.elastic.co/owner-name")) {
-                object.getMetadata()
-                        .setOwnerReferences(List.of(owner.edit()
-                                .withController(true)
-                                .withBlockOwnerDeletion(true)
-                                .build()));
-            }
-            namespace.apply(object);
-        }
-        return owner;
-    }
-
-    /** Does what ECK does when its cluster has formed. */
-    private void recordFormation() {
-        values.put("CLUSTER_UUID", uuid());
-        values.put("INITIAL_MASTERS", "");
-        values.put(
-                "SEED_HOSTS",
-                pods().stream().map(p -> p.getStatus().getPodIP() + ":9300").collect(joining("\\n")));
-        String owned = Serialization.asJson(Map.of("metadata", Map.of("ownerReferences", List.of(applyOwned()))));
-        claims().forEach(claim -> client.resource(claim).patch(MERGE, owned));
-    }
-
     private PodHttp http(String user, String password) {
         return source.hasSecurity()
-                ? new PodHttp(namespace, user, password, values.get("HTTP_CA").replace("\\n", "\n"))
+                ? new PodHttp(namespace, user, password, authority)
                 : PodHttp.plain(namespace);
     }
 
-    private List<PersistentVolumeClaim> claims() {
+    List<PersistentVolumeClaim> claims() {
         return client.persistentVolumeClaims()
                 .inNamespace(namespace.name())
                 .withLabels(source.podLabels())

@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.harness;
 
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.certificates.CertificateAuthority;
@@ -9,14 +10,17 @@ import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.security.PasswordHash;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** The values for the placeholders of a {@link Source}: sizes, new certificates, and users. */
 final class SourceValues {
     private static final Duration VALIDITY = Duration.ofDays(365);
+    private static final String PASSWORD = "password-of-elastic";
 
     private SourceValues() {}
 
@@ -39,6 +43,7 @@ final class SourceValues {
         values.put("INITIAL_MASTERS", "initial_master_nodes: " + masters);
         values.put("SEED_HOSTS", "shop-es-transport:9300");
         values.put("CLUSTER_UUID", "");
+        addKibana(values, namespace);
         addUsers(values);
         addCertificates(values, source.service(), namespace, masters);
         return values;
@@ -46,8 +51,8 @@ final class SourceValues {
 
     private static void addUsers(Map<String, String> values) {
         String internal = "password-of-eck";
-        values.put("PASSWORD", SourceCluster.PASSWORD);
-        values.put("PASSWORD_HASH", PasswordHash.hash(SourceCluster.PASSWORD));
+        values.put("PASSWORD", PASSWORD);
+        values.put("PASSWORD_HASH", PasswordHash.hash(PASSWORD));
         values.put("REPORTER_HASH", PasswordHash.hash(SourceCluster.REPORTER_PASSWORD));
         values.put("INTERNAL_PASSWORD", internal);
         values.put("INTERNAL_HASH", PasswordHash.hash(internal));
@@ -69,6 +74,24 @@ final class SourceValues {
         values.put(
                 "NODE_CERTIFICATES",
                 pods.stream().map(pod -> entries(pod, issue(transport, pod))).collect(joining(", ")));
+    }
+
+    private static void addKibana(Map<String, String> values, String namespace) {
+        values.put("KIBANA_KEY", UUID.randomUUID().toString());
+        String secret = UUID.randomUUID().toString();
+        String hash = PasswordHash.hash(secret);
+        // A service token begins with these four bytes.
+        String token = "\0\1\0\1elastic/kibana/shop:" + secret;
+        values.put("KIBANA_TOKEN", Base64.getEncoder().withoutPadding().encodeToString(token.getBytes(UTF_8)));
+        values.put("KIBANA_TOKEN_HASH", hash);
+        values.put("SERVICE_TOKENS", "elastic/kibana/shop:" + hash);
+
+        CertificateAuthority authority = CertificateAuthority.create("source-kibana", Instant.now(), VALIDITY);
+        IssuedCertificate server = issue(authority, "shop-kb-http", "shop-kb-http." + namespace + ".svc");
+        values.put("KIBANA_CA", inOneLine(authority.certificatePem()));
+        values.put("KIBANA_CA_KEY", inOneLine(authority.privateKeyPem()));
+        values.put("KIBANA_CERTIFICATE", inOneLine(server.certificatePem()));
+        values.put("KIBANA_CERTIFICATE_KEY", inOneLine(server.privateKeyPem()));
     }
 
     private static IssuedCertificate issue(CertificateAuthority authority, String... names) {

@@ -46,7 +46,11 @@ public final class TestNamespace implements AutoCloseable {
 
     static TestNamespace create(KubernetesClient client, String prefix) {
         String suffix = Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36 * 36), 36);
-        TestNamespace namespace = new TestNamespace(client, TestRun.namespace("e2e-" + prefix + "-" + suffix));
+        return createNamed(client, TestRun.namespace("e2e-" + prefix + "-" + suffix));
+    }
+
+    static TestNamespace createNamed(KubernetesClient client, String name) {
+        TestNamespace namespace = new TestNamespace(client, name);
         namespace.create();
         return namespace;
     }
@@ -132,9 +136,12 @@ public final class TestNamespace implements AutoCloseable {
 
     /** Applies objects of any kind. Objects without a namespace are created in this one. */
     public List<HasMetadata> apply(String yaml) {
-        List<HasMetadata> items = client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
+        return read(yaml).stream().map(this::apply).toList();
+    }
+
+    List<HasMetadata> read(String yaml) {
+        return client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
-        return items.stream().map(this::apply).toList();
     }
 
     /**

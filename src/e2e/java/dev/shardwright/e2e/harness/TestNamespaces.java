@@ -15,7 +15,18 @@ public final class TestNamespaces implements AutoCloseable {
 
     /** Creates a namespace with this prefix in its name. */
     public TestNamespace open(String prefix) {
-        TestNamespace namespace = TestNamespace.create(client, prefix);
+        return keep(TestNamespace.create(client, prefix));
+    }
+
+    /** Creates a namespace for a cluster of this source. A real ECK manages only the one that it was started for. */
+    public TestNamespace openFor(Source source, String prefix) {
+        if (source == Source.ECK && !SourceOwner.ECK_NAMESPACE.isEmpty()) {
+            return keep(TestNamespace.createNamed(client, SourceOwner.ECK_NAMESPACE));
+        }
+        return open(prefix);
+    }
+
+    private TestNamespace keep(TestNamespace namespace) {
         namespaces.add(namespace);
         return namespace;
     }

@@ -25,7 +25,7 @@ class BitnamiTakeoverTest {
     void movesWithFullStop(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("from-bitnami");
         try (SourceCluster old = SourceCluster.start(namespace, Source.BITNAMI)) {
-            ClusterInService before = ClusterInService.of(namespace, Source.BITNAMI, old);
+            ClusterInService before = ClusterInService.of(old);
             TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot");
             TakeoverProcess.Result refused = takeover.run();
             assertThat(refused.exitCode()).isEqualTo(1);

@@ -25,7 +25,8 @@ record ClusterInService(
     private static final String INDEX = "orders";
     private static final String PASSWORD = "password-of-clerk";
 
-    static ClusterInService of(TestNamespace namespace, Source source, SourceCluster old) {
+    static ClusterInService of(SourceCluster old) {
+        Source source = old.source();
         old.fill(INDEX);
         try (Elastic api = old.elastic()) {
             if (source.hasSecurity()) {
@@ -37,7 +38,7 @@ record ClusterInService(
             }
             old.awaitGreen(3);
             return new ClusterInService(
-                    namespace, source, old, SourceApplication.start(namespace, source, INDEX), identity(api, source));
+                    old.namespace(), source, old, SourceApplication.start(old, INDEX), identity(api, source));
         }
     }
 
@@ -59,7 +60,7 @@ record ClusterInService(
                         .sorted()
                         .toList(),
                 "API keys",
-                source.hasSecurity() ? api.get("/_security/api_key").findValuesAsText("id") : List.of());
+                source.hasSecurity() ? api.get("/_security/api_key?name=shipping").findValuesAsText("id") : List.of());
     }
 
     /** The ElasticCluster that the command has created. */

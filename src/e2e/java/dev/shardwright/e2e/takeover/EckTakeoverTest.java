@@ -24,9 +24,10 @@ class EckTakeoverTest {
     @Test
     @DisplayName("it is killed, goes back, and then moves all nodes while an application works")
     void movesWhileAvailable(TestNamespaces namespaces) {
-        TestNamespace namespace = namespaces.open("from-eck");
+        TestNamespace namespace = namespaces.openFor(Source.ECK, "from-eck");
         try (SourceCluster old = SourceCluster.start(namespace, Source.ECK)) {
-            ClusterInService before = ClusterInService.of(namespace, Source.ECK, old);
+            ClusterInService before = ClusterInService.of(old);
+            Surroundings surroundings = Surroundings.of(before);
             TakeoverProcess.Result refused = new TakeoverProcess(namespace).run();
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.output()).contains("ECK manages", "--without-snapshot");
@@ -80,6 +81,7 @@ class EckTakeoverTest {
                 before.assertNoShardCopied(api);
             }
             before.assertLogsIn("reporter", SourceCluster.REPORTER_PASSWORD);
+            surroundings.assertCameAlong(cluster);
             before.application().assertAlwaysServed();
             assertThat(cluster.awaitSettled(Duration.ofMinutes(2)).incarnations())
                     .isEqualTo(pods);

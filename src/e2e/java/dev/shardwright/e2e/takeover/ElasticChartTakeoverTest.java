@@ -31,7 +31,8 @@ class ElasticChartTakeoverTest {
             try (Elastic api = old.elastic()) {
                 api.send("POST", "/_security/user/kibana_system/_password", "{\"password\": \"" + PASSWORD + "\"}");
             }
-            ClusterInService before = ClusterInService.of(namespace, Source.ELASTIC_CHART, old);
+            ClusterInService before = ClusterInService.of(old);
+            Surroundings surroundings = Surroundings.of(before);
             String authority = namespace.secret("elasticsearch-master-certs", "ca.crt");
 
             TakeoverProcess.Result moved =
@@ -43,6 +44,7 @@ class ElasticChartTakeoverTest {
                 before.assertNoShardCopied(api);
             }
             before.assertLogsIn("kibana_system", PASSWORD);
+            surroundings.assertCameAlong(cluster);
             before.application().assertAlwaysServed();
             assertThat(namespace.secret("elasticsearch-master-certs", "ca.crt")).isEqualTo(authority);
 
