@@ -69,6 +69,9 @@ stringData:
     report_reader:reporter
     superuser:elastic,elastic-internal
   roles.yml: |
+    # One of about 50 roles that ECK always defines for Beats, APM, Fleet and Logstash.
+    eck_stack_mon_user_role:
+      cluster: [monitor]
     elastic-internal_cluster_manage:
       cluster: [manage]
     elastic_internal_diagnostics_v85:
