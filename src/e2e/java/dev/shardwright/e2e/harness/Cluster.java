@@ -13,6 +13,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
+import java.util.Comparator;
+import io.fabric8.kubernetes.api.model.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -321,5 +323,33 @@ public final class Cluster {
                 .withLabels(labels)
                 .list()
                 .getItems();
+    }
+
+    /** The trial pods that exist now. */
+    public List<Pod> trialPods() {
+        return namespace()
+                .client()
+                .pods()
+                .inNamespace(namespace().name())
+                .withLabel(Labels.TRIAL_OF, name())
+                .list()
+                .getItems();
+    }
+
+    /** The events of the resource, the oldest first, each as "Type Reason: message". */
+    public List<String> events() {
+        return namespace()
+                .client()
+                .v1()
+                .events()
+                .inNamespace(namespace().name())
+                .withField("involvedObject.kind", "ElasticCluster")
+                .withField("involvedObject.name", name())
+                .list()
+                .getItems()
+                .stream()
+                .sorted(Comparator.comparing(Event::getLastTimestamp))
+                .map(event -> event.getType() + " " + event.getReason() + ": " + event.getMessage())
+                .toList();
     }
 }

@@ -80,6 +80,11 @@ public final class ClusterManifest {
         return put("/update/stopDelaySeconds", String.valueOf(delay.toSeconds()));
     }
 
+    /** Returns a copy whose nodes restart without a trial, so that a mistake reaches them. */
+    public ClusterManifest withoutTrial() {
+        return put("/update/trial", "Never");
+    }
+
     /**
      * Returns a copy whose nodes create no indices by themselves, like those of the test image. The official image writes
      * two data streams at any time, and 7.17 downloads the geoip databases without a pipeline that needs them.

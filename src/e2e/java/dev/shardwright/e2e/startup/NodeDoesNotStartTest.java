@@ -28,16 +28,8 @@ class NodeDoesNotStartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Pattern END_OF_SENTENCE = Pattern.compile("\\. (?=[A-Z])");
 
-    /** To run only some of them, set the system property mistake to a regular expression. */
-    static List<StartMistake> mistakes() {
-        String only = System.getProperty("mistake", "");
-        return StartMistake.ALL.stream()
-                .filter(mistake -> Pattern.compile(only).matcher(mistake.name()).find())
-                .toList();
-    }
-
     @ParameterizedTest(name = "{0}")
-    @MethodSource("mistakes")
+    @MethodSource("dev.shardwright.e2e.startup.StartMistake#selected")
     void firstSentenceNamesTheCause(StartMistake mistake, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("start");

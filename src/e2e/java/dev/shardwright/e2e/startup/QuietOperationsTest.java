@@ -15,9 +15,9 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import io.fabric8.kubernetes.api.model.Event;
+
 import java.time.Duration;
-import java.util.Comparator;
+
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,19 +99,7 @@ class QuietOperationsTest {
     }
 
     private static void assertNoWarningEvent(Cluster cluster) {
-        List<String> events = cluster
-                .namespace()
-                .client()
-                .v1()
-                .events()
-                .inNamespace(cluster.namespace().name())
-                .withField("involvedObject.kind", "ElasticCluster")
-                .list()
-                .getItems()
-                .stream()
-                .sorted(Comparator.comparing(Event::getLastTimestamp))
-                .map(event -> event.getType() + " " + event.getReason() + ": " + event.getMessage())
-                .toList();
+        List<String> events = cluster.events();
         events.forEach(event -> Console.print("  " + event));
         assertThat(events).isNotEmpty().noneMatch(event -> event.startsWith("Warning"));
     }

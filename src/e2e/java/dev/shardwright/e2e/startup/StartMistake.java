@@ -7,6 +7,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * A mistake that keeps a node from starting. It can be made in a new cluster or in one that runs.
@@ -152,6 +153,12 @@ public record StartMistake(
                     "{}",
                     "log4j2.properties.*No type attribute provided for Appender console",
                     "podTemplate"));
+
+    /** All of them. To test only some, set the system property mistake to a regular expression. */
+    static List<StartMistake> selected() {
+        Pattern only = Pattern.compile(System.getProperty("mistake", ""));
+        return ALL.stream().filter(mistake -> only.matcher(mistake.name()).find()).toList();
+    }
 
     /** Prepares the namespace, and returns the manifest with the mistake in this pool. */
     public ClusterManifest make(TestNamespace namespace, ClusterManifest manifest, String pool) {

@@ -114,9 +114,7 @@ final class TrialPlanner {
             return Optional.empty();
         }
         Optional<Pod> pod = seen.trialPods().stream()
-                .filter(trial -> trial.getMetadata()
-                        .getName()
-                        .equals(Names.trialPod(cluster.getMetadata().getName(), pool.name())))
+                .filter(trial -> trial.getMetadata().getName().equals(podName()))
                 .findFirst();
         Optional<Pod> current = pod.filter(this::isCurrent);
         return Optional.of(current.isPresent() ? withPod(current.get()) : withoutPod(pod.isPresent()));
@@ -166,7 +164,9 @@ final class TrialPlanner {
                 ? Optional.empty()
                 : Optional.of(new Step.Start(withRunningRevisions(), needsPod, now));
         if (result.isEmpty()) {
-            String message = "the operator checks that Kubernetes admits the changed pods";
+            String message = nameIsTaken
+                    ? "the earlier trial pod " + podName() + " is being deleted"
+                    : "the operator checks that Kubernetes admits the changed pods";
             return new Trial(pool, State.Running, message, keepsTemplate(), start, List.of());
         }
         boolean isDue = !result.get().hasFailedInPod()
@@ -176,6 +176,10 @@ final class TrialPlanner {
 
     private Trial trial(Result last, Optional<Step> step) {
         return new Trial(pool, last.state(), last.message(), keepsTemplate(), step, List.of());
+    }
+
+    private String podName() {
+        return Names.trialPod(cluster.getMetadata().getName(), pool.name());
     }
 
     private boolean isCurrent(Pod pod) {

@@ -153,7 +153,8 @@ public final class TrialPod {
     private static void standAside(PodSpec pod) {
         pod.setRestartPolicy("Never");
         pod.setActiveDeadlineSeconds(LIFETIME.toSeconds());
-        pod.setTerminationGracePeriodSeconds(1L);
+        // So it also disappears from a host that does not answer, and its name is free for the next trial.
+        pod.setTerminationGracePeriodSeconds(0L);
         pod.setPriorityClassName(null);
         pod.setPriority(null);
         pod.setPreemptionPolicy(null);
