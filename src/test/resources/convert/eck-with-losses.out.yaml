@@ -14,6 +14,8 @@ spec:
   update:
     maxSurge: 3
   volumeRetention: Delete
+  config:
+    xpack.security.authc.realms.native.native1.order: -99
   nodePools:
     - name: all
       replicas: 3

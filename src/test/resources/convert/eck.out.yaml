@@ -55,6 +55,8 @@ spec:
   metadata:
     labels:
       team: search
+  config:
+    xpack.security.authc.realms.native.native1.order: -99
   nodePools:
     - name: master
       replicas: 3
@@ -151,6 +153,7 @@ spec:
   replicas: 2
   clusterRef:
     name: shop
+  userSecretSuffix: own
   basePath: /kibana
   publicBaseUrl: https://example.org/kibana
   resources:

@@ -7,6 +7,7 @@ import dev.shardwright.convert.Conversion;
 import dev.shardwright.convert.Converter;
 import dev.shardwright.convert.InvalidManifestException;
 import dev.shardwright.convert.SourceObject;
+import dev.shardwright.convert.Warning;
 import dev.shardwright.convert.text.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,8 @@ final class ConvertCommand implements Callable<Integer> {
         if (!conversion.leftOut().isEmpty()) {
             report("left out: " + kinds(conversion.leftOut()));
         }
-        conversion.warnings().forEach(warning -> report((strict ? "error: " : "warning: ") + warning));
+        Warning.lines(conversion.warnings()).forEach(line -> report((strict ? "error: " : "warning: ") + line));
+        conversion.notes().forEach(note -> report("note: " + note));
         if (strict && !conversion.warnings().isEmpty()) {
             return FAILED;
         }

@@ -30,6 +30,10 @@ record BitnamiChart() implements Chart {
             + " KEYSTORE_PASSWORD KEYSTORE_PASSWORD_FILE TRUSTSTORE_LOCATION TRUSTSTORE_PASSWORD TRUSTSTORE_PASSWORD_FILE"
             + " KEY_PASSWORD KEY_PASSWORD_FILE");
 
+    private static final List<String> ONLY_WITHOUT_OWN_FILE = ValueList.split("CLUSTER_NAME HTTP_PORT_NUMBER"
+            + " TRANSPORT_PORT_NUMBER FS_SNAPSHOT_REPO_PATH IS_DEDICATED_NODE NODE_ROLES NODE_TYPE LOCK_ALL_MEMORY"
+            + " ENABLE_SECURITY ENABLE_REST_TLS ENABLE_FIPS_MODE SKIP_TRANSPORT_TLS ACTION_DESTRUCTIVE_REQUIRES_NAME");
+
     static boolean isOfSysctlScript(String statement) {
         return SYSCTL_SCRIPT.matcher(statement).matches();
     }
@@ -79,7 +83,7 @@ record BitnamiChart() implements Chart {
     @Override
     public void convert(ClusterDraft cluster, PoolDraft pool) {
         SourcePod pod = pool.pod();
-        ChartCluster.version(cluster, pool);
+        String version = ChartCluster.version(cluster, pool);
         Field image = pod.main().get("image");
         if (!STOCK_IMAGE.matcher(image.requiredText()).matches()) {
             image.warn(
@@ -87,18 +91,18 @@ record BitnamiChart() implements Chart {
                             + " it on the official one, and set image");
         }
         mounts(pod);
-        ChartFiles.settings(cluster, pool, "elasticsearch.yml");
-        ChartFiles.settings(cluster, pool, "my_elasticsearch.yml");
         ChartFiles.heap(cluster, pool);
-        NodeSettings.readContainer(pool);
+        if (ChartFiles.settings(cluster, pool, "elasticsearch.yml")) {
+            settingsOfOwnFile(cluster, pool, version);
+        } else {
+            settingsOfVariables(cluster, pool);
+        }
         pool.settings().skipIf("path.data", dataDirectory());
-        pool.settings().skipIf("xpack.security.enabled", "false");
         Stream.of("command", "args")
                 .map(pod.main()::get)
                 .filter(Field::hasContent)
                 .forEach(line -> line.refuse("the official image has other scripts. Do the work in an init container"));
-        variables(cluster, pool);
-        security(cluster, pool);
+        otherVariables(cluster, pool);
         // The operator keeps the plugins of the image, and Kubernetes gives the volume to the group of the pod.
         Stream.of("copy-default-plugins", "volume-permissions")
                 .forEach(name -> pod.spec().get("initContainers").named(name).skip());
@@ -127,13 +131,40 @@ record BitnamiChart() implements Chart {
         }
     }
 
-    private static void variables(ClusterDraft cluster, PoolDraft pool) {
+    /** The image starts with a mounted elasticsearch.yml as it is. It adds neither variables nor my_elasticsearch.yml. */
+    private static void settingsOfOwnFile(ClusterDraft cluster, PoolDraft pool, String version) {
         SourcePod pod = pool.pod();
-        NOT_NEEDED.forEach(name -> pod.variable(PREFIX + name).skip());
-        pod.takeVariable("BITNAMI_DEBUG");
-        if (!pod.main().get("env").rest().toString().contains("$(MY_POD_NAME)")) {
-            pod.variable("MY_POD_NAME").skip();
+        Settings settings = pool.settings();
+        ONLY_WITHOUT_OWN_FILE.forEach(name -> pod.variable(PREFIX + name).skip());
+        pod.mounts().stream()
+                .filter(mount -> SourcePod.pathOf(mount).endsWith("/my_elasticsearch.yml"))
+                .forEach(Field::skip);
+        NodeSettings.readContainer(pool);
+        if (settings.peek("cluster.name").isEmpty()) {
+            settings.add("cluster.name", TextNode.valueOf("elasticsearch"), pod.variable(PREFIX + "CLUSTER_NAME"));
         }
+        for (Settings.Setting setting : settings.list()) {
+            if (setting.text().startsWith(HOME + "/config/")) {
+                String path = setting.text().replace(HOME + "/config", PodPaths.CONFIG);
+                settings.add(setting.name(), TextNode.valueOf(path), setting.field());
+            }
+        }
+        Stream.of("cluster.initial_master_nodes", "discovery.seed_hosts").forEach(settings::take);
+        ElasticChart.security(cluster, pool, !version.startsWith("7."));
+        passwords(cluster, pod);
+    }
+
+    /** The image writes the variables for the node, then my_elasticsearch.yml, and then the variables for security. */
+    private static void settingsOfVariables(ClusterDraft cluster, PoolDraft pool) {
+        nodeVariables(pool);
+        ChartFiles.settings(cluster, pool, "my_elasticsearch.yml");
+        NodeSettings.readContainer(pool);
+        pool.settings().skipIf("xpack.security.enabled", "false");
+        security(cluster, pool);
+    }
+
+    private static void nodeVariables(PoolDraft pool) {
+        SourcePod pod = pool.pod();
         Map.of(
                         "CLUSTER_NAME",
                         "cluster.name",
@@ -155,6 +186,15 @@ record BitnamiChart() implements Chart {
         } else {
             pod.takeVariable(PREFIX + "NODE_ROLES");
             pod.takeVariable(PREFIX + "NODE_TYPE");
+        }
+    }
+
+    private static void otherVariables(ClusterDraft cluster, PoolDraft pool) {
+        SourcePod pod = pool.pod();
+        NOT_NEEDED.forEach(name -> pod.variable(PREFIX + name).skip());
+        pod.takeVariable("BITNAMI_DEBUG");
+        if (!pod.main().get("env").rest().toString().contains("$(MY_POD_NAME)")) {
+            pod.variable("MY_POD_NAME").skip();
         }
         Field heap = pod.variable(PREFIX + "HEAP_SIZE");
         if (Memory.heap(pool, "-Xmx" + heap.peek().path("value").asText(), heap)) {
@@ -191,13 +231,17 @@ record BitnamiChart() implements Chart {
         if (isYes(pod, "ENABLE_FIPS_MODE")) {
             fips.warn("the operator does not set up FIPS mode. It needs an image of your own, and settings in config");
         }
-        Stream.of("PASSWORD", "PASSWORD_FILE")
-                .forEach(name -> ChartSecurity.password(cluster, pod.variable(PREFIX + name)));
+        passwords(cluster, pod);
         if (tls) {
             ChartSecurity.httpCertificate(cluster, pool, "certs/tls.crt", "certs/tls.key", enabled);
         }
-        ChartSecurity.transportCertificate(pool, "certs/tls.crt", enabled);
-        ChartSecurity.skipGenerated(pool);
+        ChartSecurity.transportCertificate(cluster, pool, "certs/tls.crt", enabled);
+        ChartSecurity.skipGenerated(cluster, pool);
+    }
+
+    private static void passwords(ClusterDraft cluster, SourcePod pod) {
+        Stream.of("PASSWORD", "PASSWORD_FILE")
+                .forEach(name -> ChartSecurity.password(cluster, pod.variable(PREFIX + name)));
     }
 
     private static boolean isYes(SourcePod pod, String variable) {

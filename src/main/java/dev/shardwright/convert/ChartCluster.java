@@ -9,14 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Converts the StatefulSets of one cluster of a Helm chart, with their Services. */
 final class ChartCluster {
-    private static final Pattern TAG = Pattern.compile("[^@]*:(\\d+[.]\\d+[.]\\d+)[^:/@]*(@.*)?");
-
     private final Chart chart;
     private final ClusterDraft cluster;
 
@@ -51,15 +46,10 @@ final class ChartCluster {
         return cluster;
     }
 
-    /** The version in the tag of the image, or else in a label. */
+    /** Sets the version of the cluster, which all pools must have. */
     static String version(ClusterDraft cluster, PoolDraft pool) {
         Field image = pool.pod().main().get("image");
-        Matcher tag = TAG.matcher(image.requiredText());
-        String version = tag.matches() ? tag.group(1) : pool.labels().getOrDefault("app.kubernetes.io/version", "");
-        if (version.isEmpty()) {
-            throw image.invalid("does not name the version: use a tag such as 8.19.0");
-        }
-        EckFields.version(version, image);
+        String version = ChartWorkload.version(pool.pod());
         String known = cluster.spec().path("version").asText(version);
         if (!known.equals(version)) {
             throw image.invalid(
@@ -85,7 +75,7 @@ final class ChartCluster {
             spec.get("replicas")
                     .warn("it is missing, as with an autoscaler, so it is 1. Set replicas or autoscaling of the pool");
         }
-        metadata(document, pod);
+        ChartWorkload.metadata(document, pod, chart.labels(), cluster.resource());
         spec.skipAll("selector", "serviceName", "podManagementPolicy", "revisionHistoryLimit");
         spec.get("updateStrategy", "type").skipIf("RollingUpdate", "OnDelete");
         spec.get("updateStrategy", "rollingUpdate", "partition").skipIf(0);
@@ -97,30 +87,11 @@ final class ChartCluster {
         Memory.heapOfVariable(pool);
         DataVolume.convert(pool, spec.get("volumeClaimTemplates"), chart.dataDirectory(), "");
         skipWhatTheOperatorSets(pod);
-        serviceAccount(pool);
-    }
-
-    private void metadata(Field document, SourcePod pod) {
-        Stream<Field> claims = document.get("spec", "volumeClaimTemplates").items().stream();
-        Stream.concat(Stream.of(document, pod.template()), claims).forEach(this::skipLabelsOfChart);
-        document.get("spec", "selector", "matchLabels").entries().forEach(label -> pod.template()
-                .get("metadata", "labels", label.key())
-                .skip());
-        document.get("metadata", "annotations", "esMajorVersion").skip();
-        ResourceMetadata.skipServerFields(pod.template().get("metadata"));
-        pod.template().get("metadata", "annotations").entries().stream()
-                .filter(annotation -> annotation.key().matches("configchecksum|checksum/.*"))
-                .forEach(Field::skip);
-        ResourceMetadata.copy(document.get("metadata"), cluster.resource());
-    }
-
-    private void skipLabelsOfChart(Field object) {
-        chart.labels().forEach(label -> object.get("metadata", "labels", label).skip());
+        ChartWorkload.serviceAccount(cluster.input(), pod, pool.statefulSet());
     }
 
     private static void skipWhatTheOperatorSets(SourcePod pod) {
         Field main = pod.main();
-        main.get("imagePullPolicy").skipIf("IfNotPresent");
         for (Field port : main.get("ports").items()) {
             int number = port.peek().path("containerPort").asInt();
             if ((number == Names.HTTP_PORT || number == Names.TRANSPORT_PORT)
@@ -140,47 +111,7 @@ final class ChartCluster {
                         "the operator has its own probe, which needs no password. If you need yours, add it to podTemplate");
             }
         }
-        // The defaults of Kubernetes and of Elastic's chart. That of the operator is longer.
-        pod.spec().get("terminationGracePeriodSeconds").skipIf(30, 120);
-        pod.spec().skipAll("enableServiceLinks");
-        for (Field context : List.of(pod.spec().get("securityContext"), main.get("securityContext"))) {
-            // The user of the official image gets access to the files of Bitnami's user by fsGroup.
-            Stream.of("runAsUser", "runAsGroup", "fsGroup")
-                    .forEach(field -> context.get(field).skipIf(1000, 1001));
-            context.get("fsGroupChangePolicy").skipIf("Always", "OnRootMismatch");
-            Stream.of("runAsNonRoot", "readOnlyRootFilesystem")
-                    .forEach(field -> context.get(field).skipIf(true));
-            Stream.of("privileged", "allowPrivilegeEscalation")
-                    .forEach(field -> context.get(field).skipIf(false));
-            context.get("capabilities", "drop").skipIf("[\"ALL\"]");
-            context.get("seccompProfile", "type").skipIf("RuntimeDefault");
-        }
-    }
-
-    /** The account of the chart matters only if it has an identity in a cloud, or secrets to pull images. */
-    private void serviceAccount(PoolDraft pool) {
-        Field name = pool.pod().spec().get("serviceAccountName");
-        Field token = pool.pod().spec().get("automountServiceAccountToken");
-        token.skipIf(false);
-        if (name.peek().asText().equals(pool.statefulSet())) {
-            boolean plain = cluster.input()
-                    .find("ServiceAccount", pool.statefulSet(), name)
-                    .filter(account -> {
-                        ResourceMetadata.skipServerFields(account.get("metadata"));
-                        return !account.get("metadata", "annotations").hasContent()
-                                && !account.get("imagePullSecrets").hasContent();
-                    })
-                    .isPresent();
-            if (plain) {
-                name.skip();
-            } else {
-                name.warn(
-                        "it is copied, but helm uninstall deletes this ServiceAccount. Keep it, or remove it from podTemplate");
-            }
-        }
-        if (!name.hasContent()) {
-            token.skip();
-        }
+        ChartWorkload.skipDefaults(pod);
     }
 
     private void services(String namespace) {
@@ -220,7 +151,7 @@ final class ChartCluster {
 
     private ObjectNode service(Field service) {
         cluster.input().convert(service);
-        skipLabelsOfChart(service);
+        ChartWorkload.skipLabels(service, chart.labels());
         service.get("spec", "selector").skip();
         ObjectNode fields = cluster.spec().objectNode().put("type", "ClusterIP");
         return fields.setAll(ServiceFields.convert(service, Names.HTTP_PORT, cluster.resource()));

@@ -11,33 +11,40 @@ import java.util.Optional;
 final class ChartFiles {
     private ChartFiles() {}
 
-    /** Reads the settings of a file like elasticsearch.yml, if the pod has one of this name. */
-    static void settings(ClusterDraft cluster, PoolDraft pool, String name) {
-        for (Field mount : pool.pod().mounts()) {
-            if (SourcePod.pathOf(mount).equals(PodPaths.CONFIG + "/" + name)) {
-                content(cluster, pool, mount)
-                        .ifPresentOrElse(
-                                file -> parse(file)
-                                        .forEach(settings -> pool.settings().addAll(file.content(settings))),
-                                () -> mount.warn(
-                                        "the settings in " + name + " are not in a ConfigMap of the input. Add it to"
-                                                + " the input, or copy them to config"));
-                mount.skip();
-            }
+    /** Reads the settings of a file like elasticsearch.yml. Returns whether the pod and the input have it. */
+    static boolean settings(ClusterDraft cluster, PoolDraft pool, String name) {
+        return settings(cluster.input(), pool.pod(), PodPaths.CONFIG + "/" + name, pool.settings());
+    }
+
+    /** The same for a file that is mounted by itself at this path. */
+    static boolean settings(Input input, SourcePod pod, String path, Settings into) {
+        boolean isMounted = pod.mounts().stream().map(SourcePod::pathOf).anyMatch(path::equals);
+        return isMounted && read(input, pod, path, into);
+    }
+
+    /** Reads the settings of a file from the mount that has it, and uses that mount. */
+    static boolean read(Input input, SourcePod pod, String path, Settings into) {
+        Field mount = pod.mountOf(path).orElseThrow();
+        Optional<Field> file = content(input, pod, path);
+        if (file.isEmpty()) {
+            mount.warn("the settings in " + path.substring(path.lastIndexOf('/') + 1) + " are not in a ConfigMap of the"
+                    + " input, and can differ from the output. Add it to the input, or copy them to config");
         }
+        file.ifPresent(found -> parse(found).forEach(settings -> into.addAll(found.content(settings))));
+        mount.skip();
+        return file.isPresent();
     }
 
     /** A file with options of Java stays mounted. The operator must know the heap that it sets. */
     static void heap(ClusterDraft cluster, PoolDraft pool) {
         pool.pod().mounts().stream()
                 .filter(mount -> SourcePod.pathOf(mount).startsWith(PodPaths.CONFIG + "/jvm.options"))
-                .forEach(mount -> content(cluster, pool, mount)
+                .forEach(mount -> content(cluster.input(), pool.pod(), SourcePod.pathOf(mount))
                         .ifPresent(file -> Memory.heap(pool, file.text().orElse(""), file)));
     }
 
-    private static Optional<Field> content(ClusterDraft cluster, PoolDraft pool, Field mount) {
-        return pool.pod().file(SourcePod.pathOf(mount)).flatMap(file -> cluster.input()
-                .file(file.configMapName(), file.key(), mount));
+    private static Optional<Field> content(Input input, SourcePod pod, String path) {
+        return pod.file(path).flatMap(file -> input.file(file.configMapName(), file.key(), file.mount()));
     }
 
     private static List<JsonNode> parse(Field file) {

@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Optional;
-import java.util.Set;
 
 /** Security in a chart: whether it is on, the password of the user elastic, and certificates. */
 final class ChartSecurity {
     private ChartSecurity() {}
 
     static void off(Field where) {
-        where.warn("security is off in this cluster, and here it is always on. Give each client a user and a password");
+        where.warn(WaysOut.SECURITY_OFF + ", and here it is always on. Give each client a user and a password");
     }
 
     static void httpTls(ClusterDraft cluster, boolean enabled, Field from) {
@@ -36,35 +35,37 @@ final class ChartSecurity {
                                 file.secretName().equals(name) && file.key().equals("tls.key"))
                         .isPresent());
         if (secret.isEmpty()) {
-            from.warn("the operator issues the HTTP certificate. To keep yours, put it into a Secret as tls.crt and"
+            from.warn(WaysOut.ISSUED_HTTP_CERTIFICATE + ". To keep yours, put it into a Secret as tls.crt and"
                     + " tls.key, and name that in http.tls.secretName");
-        } else if (!isGenerated(pool, certificate)) {
+        } else if (!isGenerated(cluster, pool, certificate)) {
             cluster.set("/http/tls/secretName", TextNode.valueOf(secret.get()), from);
         }
     }
 
-    static void transportCertificate(PoolDraft pool, String certificate, Field from) {
-        if (!isGenerated(pool, certificate)) {
+    static void transportCertificate(ClusterDraft cluster, PoolDraft pool, String certificate, Field from) {
+        if (!isGenerated(cluster, pool, certificate)) {
             from.warn("the operator issues the transport certificates. To issue them from your authority, set"
                     + " certificates.authoritySecretName");
         }
     }
 
     /** Leaves out the mount of certificates that the chart generates, unless another setting needs it. */
-    static void skipGenerated(PoolDraft pool) {
+    static void skipGenerated(ClusterDraft cluster, PoolDraft pool) {
         boolean needed = pool.settings().list().stream()
                 .anyMatch(setting -> setting.text().contains("certs/"));
-        if (!needed && isGenerated(pool, "certs/tls.crt")) {
+        if (!needed && isGenerated(cluster, pool, "certs/tls.crt")) {
             pool.pod().file("certs/tls.crt").ifPresent(file -> file.mount().skip());
         }
     }
 
-    private static boolean isGenerated(PoolDraft pool, String path) {
-        return pool.pod()
-                .file(path)
-                .filter(file -> Set.of(pool.statefulSet() + "-certs", pool.statefulSet() + "-crt")
-                        .contains(file.secretName()))
-                .isPresent();
+    /** With one release for each group of nodes, the others use the Secret that the first has generated. */
+    private static boolean isGenerated(ClusterDraft cluster, PoolDraft pool, String path) {
+        String secret =
+                pool.pod().file(path).map(SourcePod.MountedFile::secretName).orElse("");
+        return cluster.input()
+                .all("StatefulSet", pool.source().source().namespace())
+                .map(set -> set.source().name())
+                .anyMatch(name -> secret.equals(name + "-certs") || secret.equals(name + "-crt"));
     }
 
     static void password(ClusterDraft cluster, Field variable) {
@@ -73,7 +74,7 @@ final class ChartSecurity {
             cluster.set("/auth/elasticUser/secretName", reference.get("name"), variable);
             variable.skip();
         } else {
-            variable.refuse("the user elastic gets a new password. To keep the old one, put it into a Secret with the"
+            variable.refuse(WaysOut.NEW_PASSWORD + ". To keep the old one, put it into a Secret with the"
                     + " key password, and name that in auth.elasticUser.secretName");
         }
     }

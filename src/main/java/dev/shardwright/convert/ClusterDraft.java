@@ -143,7 +143,7 @@ final class ClusterDraft {
             }
             ObjectNode template = PodOverlay.of(pool.pod(), target(pool), config);
             Zones.addScheduling(this, pool, template);
-            NodeSettings.checkPlaceholders(pool, config, template);
+            NodeSettings.checkPlaceholders(pool.settings(), config, template);
             if (!template.isEmpty()) {
                 pool.json().set("podTemplate", template);
             }

@@ -8,8 +8,13 @@ import java.util.List;
  *
  * @param resources ElasticClusters and Kibanas, in the order of their sources
  * @param warnings one for each field that the resources do not express
+ * @param notes advice for the case that the source also runs somewhere, which a manifest does not show
  * @param pools where each pool of each ElasticCluster comes from
  * @param leftOut the documents that were neither converted nor read
  */
 public record Conversion(
-        List<ObjectNode> resources, List<Warning> warnings, List<PoolSource> pools, List<SourceObject> leftOut) {}
+        List<ObjectNode> resources,
+        List<Warning> warnings,
+        List<Warning> notes,
+        List<PoolSource> pools,
+        List<SourceObject> leftOut) {}

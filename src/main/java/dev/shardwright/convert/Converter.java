@@ -16,6 +16,8 @@ public final class Converter {
     private final Map<List<String>, ObjectNode> resources = new LinkedHashMap<>();
     private final List<PoolSource> pools = new ArrayList<>();
 
+    private final List<OldPods> oldPods = new ArrayList<>();
+
     private Converter(Input input) {
         this.input = input;
     }
@@ -29,12 +31,23 @@ public final class Converter {
         return new Converter(new Input(documents)).convert();
     }
 
+    /**
+     * Converts a Kibana for a takeover, which provides its cluster, its keys, its certificate and its Service.
+     *
+     * @param documents first a Kibana of ECK or a Deployment of Kibana, and then the objects that it can name
+     */
+    public static Conversion convertKibana(List<JsonNode> documents) {
+        Converter converter = new Converter(new Input(documents));
+        converter.kibana(converter.input.documents().getFirst(), true);
+        return converter.result();
+    }
+
     private Conversion convert() {
         for (Field document : input.documents()) {
             if (EckFields.is(document, "Elasticsearch")) {
                 add(EckCluster.convert(document, input), document);
             } else if (EckFields.is(document, "Kibana")) {
-                add(EckKibana.convert(document, input), document);
+                kibana(document, false);
             } else if (document.source().kind().equals("StatefulSet")) {
                 statefulSet(document);
             } else if (document.peek()
@@ -45,7 +58,27 @@ public final class Converter {
                         .warn("it does not fit the apiVersion, so the document is left out. Check its spelling");
             }
         }
-        return new Conversion(List.copyOf(resources.values()), input.warnings(), List.copyOf(pools), input.leftOut());
+        // After the clusters, because their Services show which of them such a Kibana uses.
+        input.all("Deployment", "").forEach(document -> kibana(document, false));
+        for (OldPods pods : oldPods) {
+            input.others(pods.document().source().namespace()).forEach(new Protections(pods)::check);
+        }
+        return result();
+    }
+
+    private Conversion result() {
+        return new Conversion(
+                List.copyOf(resources.values()), input.warnings(), input.notes(), List.copyOf(pools), input.leftOut());
+    }
+
+    private void kibana(Field document, boolean isTakenOver) {
+        if (EckFields.is(document, "Kibana")) {
+            add(EckKibana.convert(document, input, isTakenOver));
+            return;
+        }
+        List<OldPods> clusters = oldPods.stream().filter(pods -> !pods.isKibana()).toList();
+        KibanaDeployment.container(document.peek())
+                .ifPresent(container -> add(ChartKibana.convert(document, container, input, clusters, isTakenOver)));
     }
 
     /** The first StatefulSet of a cluster brings the others along. */
@@ -65,13 +98,16 @@ public final class Converter {
     }
 
     private void add(ClusterDraft cluster, Field document) {
-        add(cluster.resource(), document);
+        add(OldPods.of(cluster, document));
         cluster.pools()
                 .forEach(pool -> pools.add(new PoolSource(
                         document.source().namespace(), cluster.name(), pool.name(), pool.statefulSet())));
     }
 
-    private void add(ObjectNode resource, Field document) {
+    private void add(OldPods pods) {
+        ObjectNode resource = pods.resource();
+        Field document = pods.document();
+        oldPods.add(pods);
         String kind = resource.get("kind").asText();
         String name = resource.at("/metadata/name").asText();
         ObjectNode other = resources.putIfAbsent(List.of(kind, document.source().namespace(), name), resource);

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticClusterSpec;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The fields that Elasticsearch and Kibana of ECK have in common. */
@@ -12,6 +14,7 @@ final class EckFields {
     static final int MOST_SECRETS = 100;
 
     private static final int MOST_NAMES = 50;
+    private static final Pattern VERSION = Pattern.compile("(?s)((\\d+)[.]\\d+[.]\\d+)(.*)");
 
     private EckFields() {}
 
@@ -31,10 +34,23 @@ final class EckFields {
 
     static String version(String version, Field from) {
         if (!version.matches(ElasticClusterSpec.SUPPORTED_VERSIONS)) {
-            throw from.invalid("has the version " + version + ", and the operator runs 7.17.x, 8.x.y and 9.x.y:"
-                    + " upgrade first, or copy the data with a Migration");
+            throw from.invalid("has the version " + version + ", " + whyUnsupported(version));
         }
         return version;
+    }
+
+    private static String whyUnsupported(String version) {
+        Matcher parts = VERSION.matcher(version);
+        if (!parts.matches()) {
+            return "which is not three numbers: write one such as 8.19.0";
+        }
+        if (parts.group(1).matches(ElasticClusterSpec.SUPPORTED_VERSIONS)) {
+            return "and the operator does not accept the suffix " + parts.group(3) + ": write " + parts.group(1)
+                    + ", and name a special build in image";
+        }
+        return parts.group(2).length() > 1
+                ? "and this operator does not run it yet: use a later operator"
+                : "and the operator runs 7.17.x, 8.x.y and 9.x.y: upgrade first, or copy the data with a Migration";
     }
 
     static void versionAndImage(Field spec, ObjectNode into) {

@@ -21,6 +21,7 @@ final class EckSecurity {
         security.http(source.get("http", "tls"));
         security.transport(source.get("transport", "tls"));
         security.auth(source.get("auth"));
+        security.nativeRealm();
         EckFields.secureSettings(source.get("secureSettings"), cluster.spec());
     }
 
@@ -90,6 +91,19 @@ final class EckSecurity {
             auth.get("disableElasticUser")
                     .warn("the user elastic always exists. Limit who can read the Secret "
                             + Names.elasticUser(cluster.name()));
+        }
+    }
+
+    /** An API key belongs to a user and to the name of a realm, so the native realm keeps the name that ECK gives it. */
+    private void nativeRealm() {
+        String prefix = "xpack.security.authc.realms.native.";
+        // A node with two native realms does not start.
+        boolean hasOther = cluster.pools().stream()
+                .flatMap(pool -> pool.settings().list().stream())
+                .map(Settings.Setting::name)
+                .anyMatch(name -> name.startsWith(prefix) && !name.startsWith(prefix + "native1."));
+        if (!hasOther) {
+            spec.withObjectProperty("config").put(prefix + "native1.order", -99);
         }
     }
 

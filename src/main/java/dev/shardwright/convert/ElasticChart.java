@@ -63,7 +63,8 @@ record ElasticChart() implements Chart {
         keystore(cluster, pool.pod());
     }
 
-    private static void security(ClusterDraft cluster, PoolDraft pool, boolean byDefault) {
+    /** Converts the security that the settings describe. */
+    static void security(ClusterDraft cluster, PoolDraft pool, boolean byDefault) {
         Settings settings = pool.settings();
         Field variables = pool.pod().main().get("env");
         Optional<Settings.Setting> enabled = settings.take(SECURITY + "enabled");
@@ -85,9 +86,9 @@ record ElasticChart() implements Chart {
                 .filter(given -> tls)
                 .ifPresent(given -> ChartSecurity.httpCertificate(cluster, pool, given.text(), key, given.field()));
         certificate(settings, SECURITY + "transport.ssl.")
-                .ifPresent(given -> ChartSecurity.transportCertificate(pool, given.text(), given.field()));
+                .ifPresent(given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), given.field()));
         settings.skipIf(SECURITY + "transport.ssl.enabled", "false");
-        ChartSecurity.skipGenerated(pool);
+        ChartSecurity.skipGenerated(cluster, pool);
     }
 
     /** Takes all settings that name the files of a certificate, and returns the first. */

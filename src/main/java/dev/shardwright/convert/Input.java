@@ -1,6 +1,7 @@
 package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +20,7 @@ final class Input {
     private final Map<String, List<Field>> byKind;
     private final Set<Field> converted = new LinkedHashSet<>();
     private final Set<Field> read = new HashSet<>();
+    private final List<Warning> notes = new ArrayList<>();
 
     Input(List<JsonNode> all) {
         documents = all.stream()
@@ -43,10 +46,7 @@ final class Input {
     }
 
     Stream<Field> all(String kind, String namespace) {
-        return byKind.getOrDefault(kind, List.of()).stream()
-                .filter(document -> document.source().namespace().equals(namespace)
-                        || document.source().namespace().isEmpty()
-                        || namespace.isEmpty());
+        return byKind.getOrDefault(kind, List.of()).stream().filter(document -> isIn(namespace, document));
     }
 
     /** An object that a field refers to. */
@@ -65,10 +65,15 @@ final class Input {
 
     /** Only the names of its keys: no value of a Secret is ever read. */
     Optional<Set<String>> keysOfSecret(String name, Field from) {
-        return find("Secret", name, from).map(secret -> Stream.of("data", "stringData")
-                .flatMap(field -> secret.peek().path(field).propertyStream())
+        return keysOf("Secret", name, from);
+    }
+
+    /** The names of the keys of a Secret or a ConfigMap. */
+    Optional<Set<String>> keysOf(String kind, String name, Field from) {
+        return find(kind, name, from).map(object -> Stream.of("data", "stringData")
+                .flatMap(field -> object.peek().path(field).propertyStream())
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** From now on, each field of the document must be used. */
@@ -87,6 +92,26 @@ final class Input {
         Map<SourceObject, List<Warning>> bySource = warnings.stream()
                 .collect(Collectors.groupingBy(Warning::source, LinkedHashMap::new, Collectors.toList()));
         return bySource.values().stream().flatMap(List::stream).toList();
+    }
+
+    void note(Field field, String advice) {
+        notes.add(new Warning(field.source(), field.path(), advice));
+    }
+
+    List<Warning> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** The documents that are not converted, and that can concern an object of this namespace. */
+    List<Field> others(String namespace) {
+        return documents.stream()
+                .filter(document -> !converted.contains(document) && isIn(namespace, document))
+                .toList();
+    }
+
+    private static boolean isIn(String namespace, Field document) {
+        String own = document.source().namespace();
+        return own.equals(namespace) || own.isEmpty() || namespace.isEmpty();
     }
 
     List<SourceObject> leftOut() {

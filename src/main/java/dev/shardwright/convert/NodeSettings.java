@@ -67,12 +67,12 @@ final class NodeSettings {
     }
 
     /** A node does not start if a setting refers to a variable that it does not have. */
-    static void checkPlaceholders(PoolDraft pool, ObjectNode config, ObjectNode template) {
+    static void checkPlaceholders(Settings settings, ObjectNode config, ObjectNode template) {
         if (template.findValue("envFrom") != null) {
             return;
         }
         List<String> names = template.findValuesAsText("name");
-        for (Settings.Setting setting : pool.settings().list()) {
+        for (Settings.Setting setting : settings.list()) {
             PLACEHOLDER
                     .matcher(config.path(setting.name()).toString())
                     .results()

@@ -70,7 +70,7 @@ final class Placement {
         return stillWorks ? List.of() : pools;
     }
 
-    private static boolean matches(JsonNode selector, Map<String, String> labels) {
+    static boolean matches(JsonNode selector, Map<String, String> labels) {
         return hasAll(labels, selector.path("matchLabels"))
                 && selector.path("matchExpressions").valueStream().allMatch(expression -> {
                     String value = labels.get(expression.path("key").asText());

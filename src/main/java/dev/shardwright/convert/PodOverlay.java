@@ -222,7 +222,7 @@ final class PodOverlay {
                     && !target.variables().contains(name)
                     && !pod.variable(name).exists()) {
                 // A variable can refer only to those before it.
-                mainOf(template)
+                mainOf(template, target.container())
                         .withArray("env")
                         .insertObject(0)
                         .put("name", name)
@@ -232,13 +232,13 @@ final class PodOverlay {
         });
     }
 
-    private ObjectNode mainOf(ObjectNode template) {
+    static ObjectNode mainOf(ObjectNode template, String name) {
         ArrayNode containers = template.withArray("/spec/containers");
         return containers
                 .valueStream()
-                .filter(container -> container.path("name").asText().equals(target.container()))
+                .filter(container -> container.path("name").asText().equals(name))
                 .map(ObjectNode.class::cast)
                 .findFirst()
-                .orElseGet(() -> containers.insertObject(0).put("name", target.container()));
+                .orElseGet(() -> containers.insertObject(0).put("name", name));
     }
 }

@@ -2,7 +2,6 @@ package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,17 +20,12 @@ record PoolDraft(
         Map<String, String> labels,
         ObjectNode json) {
     static PoolDraft of(Field source, String name, String statefulSet, SourcePod pod) {
-        Map<String, String> labels = new HashMap<>();
-        pod.template()
-                .get("metadata", "labels")
-                .entries()
-                .forEach(label -> labels.put(label.key(), label.peek().asText()));
         return new PoolDraft(
                 source,
                 statefulSet,
                 pod,
                 new Settings(),
-                labels,
+                pod.labels(),
                 JsonNodeFactory.instance.objectNode().put("name", name));
     }
 

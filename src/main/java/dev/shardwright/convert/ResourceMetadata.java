@@ -14,12 +14,16 @@ import java.util.stream.Stream;
 final class ResourceMetadata {
     private static final Pattern OF_TOOLS =
             Pattern.compile("kubectl.kubernetes.io/(last-applied-configuration|restartedAt)"
-                    + "|(meta.)?helm.sh/.*|app.kubernetes.io/managed-by|argocd.argoproj.io/tracking-id"
+                    + "|(meta.)?helm.sh/(?!resource-policy).*|app.kubernetes.io/managed-by|argocd.argoproj.io/tracking-id"
                     + "|argocd.argoproj.io/instance|(kustomize|helm).toolkit.fluxcd.io/(name|namespace)"
                     + "|applyset.kubernetes.io/part-of|kapp.k14s.io/(app|association|identity|original.*)"
-                    + "|(common|elasticsearch|kibana|association).k8s.elastic.co/.*"
-                    + "|eck.k8s.elastic.co/(orchestration-hints|client-authentication-required)");
-    private static final Pattern OF_ECK = Pattern.compile("eck.k8s.(alpha.)?elastic.co/.*");
+                    + "|(common|elasticsearch|kibana|association).k8s.elastic.co/(?!pause$).*"
+                    + "|elasticsearch.alpha.elastic.co/autoscaling-status"
+                    + "|eck.k8s.elastic.co/(orchestration-hints|client-authentication-required|license|watched"
+                    + "|es-client-timeout|es-observer-interval|file-based-secure-settings)");
+    private static final Pattern OF_ECK =
+            Pattern.compile("(eck.k8s|eck.k8s.alpha|common.k8s|elasticsearch.alpha).elastic.co/.*");
+    private static final Pattern KNOWN_FINALIZER = Pattern.compile(".*elastic.co.*|foregroundDeletion|orphan");
     private static final Pattern RESERVED =
             Pattern.compile(Pattern.quote(Names.GROUP) + "/.*|app.kubernetes.io/(name|instance|managed-by)");
     private static final int MOST_FOR_ALL_OBJECTS = 50;
@@ -56,6 +60,10 @@ final class ResourceMetadata {
     }
 
     static void copy(Field metadata, ObjectNode resource) {
+        if (!ValueList.of(metadata.get("finalizers").peek()).stream().allMatch(KNOWN_FINALIZER.asMatchPredicate())) {
+            metadata.get("finalizers")
+                    .warn("they are not copied, so nothing delays a deletion. Add them if their controller knows this kind");
+        }
         Field annotations = metadata.get("annotations");
         for (String kind : List.of("labels", "annotations")) {
             List<String> wanted = annotations
@@ -86,15 +94,22 @@ final class ResourceMetadata {
     }
 
     private static void instruction(Field annotation) {
-        boolean stopsEck = annotation.key().matches(".*/(managed|pause-orchestration)");
-        if (stopsEck && annotation.isLive()) {
-            // This is the first step of a move, and must not stop its next steps.
-            annotation.skip();
-        } else {
-            annotation.refuse(
-                    stopsEck
-                            ? "only ECK reads it. To stop this operator too, set paused: true"
-                            : "only ECK reads it. Remove it, and see the fields of update in docs/reference.md");
+        String name = annotation.key().substring(annotation.key().indexOf('/') + 1);
+        switch (name) {
+            case "managed", "pause", "pause-orchestration" -> {
+                boolean stopsEck = annotation.peek().asText().equals(String.valueOf(!name.equals("managed")));
+                // In a running resource, this is the first step of a move, and must not stop its next steps.
+                if (stopsEck && !annotation.isLive()) {
+                    annotation.warn("only ECK reads it. To stop this operator too, set paused: true");
+                }
+                annotation.skip();
+            }
+            case "autoscaling-spec" ->
+                annotation.refuse("autoscaling ends, and the pools get a fixed size. Add autoscaling to data pools: it"
+                        + " changes nodes and disks, but not CPU and memory");
+            case "downward-node-labels" ->
+                annotation.refuse("only ECK copies labels of the host to the pods. For zones, set placement.zoneKey");
+            default -> annotation.refuse("only ECK reads it. Remove it, and see the fields of update in docs/reference.md");
         }
     }
 

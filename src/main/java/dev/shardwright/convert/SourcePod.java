@@ -3,7 +3,9 @@ package dev.shardwright.convert;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cluster.resources.PodPaths;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,6 +37,13 @@ record SourcePod(Field template, Field main) {
     List<Field> containers() {
         return Stream.concat(spec().get("containers").items().stream(), initContainers().stream())
                 .toList();
+    }
+
+    /** The labels of its pods, without using them. */
+    Map<String, String> labels() {
+        Map<String, String> labels = new HashMap<>();
+        template.peek().at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+        return labels;
     }
 
     Field variable(String name) {
@@ -73,14 +82,18 @@ record SourcePod(Field template, Field main) {
     /** Where a file of Elasticsearch comes from. A relative path begins in the configuration directory. */
     Optional<MountedFile> file(String path) {
         String absolute = path.startsWith("/") ? path : PodPaths.CONFIG + "/" + path;
-        return mounts().stream()
-                .filter(mount -> (absolute + "/").startsWith(pathOf(mount) + "/"))
-                .max(Comparator.comparing(mount -> pathOf(mount).length()))
-                .flatMap(mount -> file(
+        return mountOf(absolute).flatMap(mount -> file(
                         mount,
                         (mount.peek().path("subPath").asText("")
                                         + absolute.substring(pathOf(mount).length()))
                                 .replaceFirst("^/", "")));
+    }
+
+    /** The innermost mount that has this absolute path. */
+    Optional<Field> mountOf(String path) {
+        return mounts().stream()
+                .filter(mount -> (path + "/").startsWith(pathOf(mount) + "/"))
+                .max(Comparator.comparing(mount -> pathOf(mount).length()));
     }
 
     private Optional<MountedFile> file(Field mount, String inVolume) {

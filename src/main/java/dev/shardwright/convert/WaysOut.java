@@ -5,8 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What to do about a field that no mapping has used. */
-final class WaysOut {
+/** What to do about a field that no mapping has used, and the parts of warnings that a takeover recognizes. */
+public final class WaysOut {
+    public static final String NEW_PASSWORD = "the user elastic gets a new password";
+    public static final String ISSUED_HTTP_CERTIFICATE = "the operator issues the HTTP certificate";
+    public static final String SECURITY_OFF = "security is off in this cluster";
+    public static final String NETWORK_POLICY = "this NetworkPolicy";
+
     private static final String UNKNOWN = "has no counterpart, or is unknown. Check its spelling, and look for a field"
             + " with the same purpose in docs/reference.md";
 

@@ -187,7 +187,7 @@ class ConvertCommandTest {
         assertThat(run.exitCode()).isEqualTo(2);
     }
 
-    private static CommandRun piped(String input, String... options) {
+    static CommandRun piped(String input, String... options) {
         return CommandRun.withInput(
                 new ByteArrayInputStream(input.getBytes(UTF_8)),
                 Stream.concat(Stream.of("convert", "-"), Stream.of(options)).toArray(String[]::new));
