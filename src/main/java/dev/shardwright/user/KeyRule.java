@@ -20,8 +20,11 @@ import java.util.stream.Stream;
  * justifies them. All other keys stay, also those that a restore has brought from the ElasticUsers of another cluster.
  */
 final class KeyRule {
-    /** The file realm, and the realm of a key that was created with another key. A user of another realm can have any name. */
-    static final Set<String> REALMS = Set.of("file1", "_es_api_key");
+    /**
+     * The names of the file realm, and the realm of a key that was created with another key. A user of another realm can
+     * have any name.
+     */
+    static final Set<String> REALMS = Set.of("file1", "default_file", "_es_api_key");
 
     private KeyRule() {}
 

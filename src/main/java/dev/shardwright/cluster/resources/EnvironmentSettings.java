@@ -63,7 +63,7 @@ public final class EnvironmentSettings {
     /** Why a user may not set a variable with this name, and what to use instead; empty if it is allowed. */
     static Optional<String> why(String variable, boolean zones) {
         return Optional.ofNullable(VARIABLES.get(variable))
-                .or(() -> setting(variable).flatMap(name -> OwnedSettings.why(name, zones)));
+                .or(() -> setting(variable).flatMap(name -> OwnedSettings.whyOutsideConfig(name, zones)));
     }
 
     /** The setting that a variable stands for; empty if it is no setting. */

@@ -17,12 +17,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The Elasticsearch settings that only the operator sets: their values, and what users can use instead. The list is used for
  * all places where a user can set them: config, environment variables, command line and keystore.
  */
 public final class OwnedSettings {
+    /**
+     * The only setting of the file realm that config can have. The realm then has the name that Elasticsearch gives it by
+     * default, so that its users own the API keys that they have created in such a cluster.
+     */
+    public static final String DEFAULT_FILE_REALM = "xpack.security.authc.realms.file.default_file.order";
+
     static final String ROLES = "node.roles";
 
     private static final String CLIENT_AUTHENTICATION = "xpack.security.http.ssl.client_authentication";
@@ -100,6 +107,11 @@ public final class OwnedSettings {
      * @param zones whether the spec has a zone key. Then the operator sets allocation awareness
      */
     public static Optional<String> why(String name, boolean zones) {
+        return name.equals(DEFAULT_FILE_REALM) ? Optional.empty() : whyOutsideConfig(name, zones);
+    }
+
+    /** The same for a variable, the command line or the keystore. */
+    public static Optional<String> whyOutsideConfig(String name, boolean zones) {
         if (name.contains("${")) {
             return Optional.of("a placeholder in a name can stand for any setting");
         }
@@ -143,6 +155,10 @@ public final class OwnedSettings {
         if (spec.placement().zoneKey() != null) {
             owned.put(AWARENESS, "zone");
         }
+        // A node with two file realms does not start.
+        boolean hasDefaultName = Stream.of(spec.config(), pool.config())
+                .anyMatch(config -> YmlSettings.flatten(config).containsKey(DEFAULT_FILE_REALM));
+        owned.put(hasDefaultName ? DEFAULT_FILE_REALM : "xpack.security.authc.realms.file.file1.order", -100);
         security(owned, spec.http().tls());
         return owned;
     }
@@ -159,7 +175,6 @@ public final class OwnedSettings {
         owned.put("xpack.security.enabled", true);
         // The user elastic is defined in the file realm, with the password in the Secret.
         owned.put("xpack.security.authc.reserved_realm.enabled", false);
-        owned.put("xpack.security.authc.realms.file.file1.order", -100);
         owned.put("xpack.security.transport.ssl.enabled", true);
         owned.put("xpack.security.transport.ssl.verification_mode", "certificate");
         owned.put("xpack.security.transport.ssl.certificate", PodPaths.TRANSPORT_CERTS + "/tls.crt");

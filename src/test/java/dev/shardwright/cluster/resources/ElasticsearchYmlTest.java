@@ -8,6 +8,18 @@ import org.junit.jupiter.api.Test;
 
 class ElasticsearchYmlTest {
     @Test
+    void fileRealmCanHaveTheDefaultNameAndStaysTheFirst() {
+        String setting = OwnedSettings.DEFAULT_FILE_REALM;
+
+        assertThat(yml(Fixtures.clusterWith("config: {" + setting + ": 5}"), "data"))
+                .contains("\"" + setting + "\": -100")
+                .doesNotContain("file1");
+        assertThat(OwnedSettings.why(setting, false)).isEmpty();
+        assertThat(OwnedSettings.why(setting.replace("order", "enabled"), false)).isPresent();
+        assertThat(EnvironmentSettings.why(setting, false)).isPresent();
+    }
+
+    @Test
     void golden819() {
         assertThat(yml(Fixtures.cluster(), "data")).isEqualTo("""
                 "cluster.name": "es"
