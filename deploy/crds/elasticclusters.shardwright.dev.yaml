@@ -372,8 +372,22 @@ spec:
                           items:
                             type: string
                             maxLength: 253
-                          maxItems: 50
+                          maxItems: 200
                           type: array
+                        trustSecrets:
+                          description: "Names of your Secrets from which clients read\
+                            \ the authorities. The operator keeps ca.crt in them up\
+                            \ to date, and also tls.crt if there is no tls.key. Each\
+                            \ needs the annotation shardwright.dev/authorities-of\
+                            \ with the name of the cluster. With secretName, they\
+                            \ and <cluster>-http-certs also get the operator's authority,\
+                            \ so that you can remove secretName later."
+                          items:
+                            type: string
+                            maxLength: 253
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: set
                       type: object
                       x-kubernetes-validations:
                         - message: "http.tls: secretName cannot be used with disabled:\
@@ -382,10 +396,11 @@ spec:
                         - fieldPath: .subjectAltNames
                           message: "http.tls: subjectAltNames are for the certificate\
                             \ that the operator issues: your own certificate (secretName)\
-                            \ already has its names; remove one of the two"
+                            \ already has its names; remove one of the two, or prepare\
+                            \ a change with trustSecrets"
                           rule: '!has(self.subjectAltNames) || size(self.subjectAltNames)
-                            == 0 || !(has(self.secretName) || (has(self.disabled)
-                            && self.disabled))'
+                            == 0 || !((has(self.secretName) && !has(self.trustSecrets))
+                            || (has(self.disabled) && self.disabled))'
                   type: object
                   x-kubernetes-validations:
                     - message: "http.tls: clientAuthentication and clientCAs need\

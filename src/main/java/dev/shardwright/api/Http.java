@@ -11,7 +11,7 @@ public record Http(
         HttpService service) {
 
     public Http {
-        tls = tls == null ? new HttpTls(null, null, null, null, null) : tls;
+        tls = tls == null ? new HttpTls(null, null, null, null, null, null) : tls;
         service = service == null ? new HttpService(null, null, null, null, null, null, null) : service;
     }
 }

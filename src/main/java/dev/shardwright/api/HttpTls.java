@@ -11,9 +11,9 @@ import java.util.List;
         message = "http.tls: secretName cannot be used with disabled: true: remove one of the two")
 @ValidationRule(
         value = "!has(self.subjectAltNames) || size(self.subjectAltNames) == 0"
-                + " || !(has(self.secretName) || (has(self.disabled) && self.disabled))",
+                + " || !((has(self.secretName) && !has(self.trustSecrets)) || (has(self.disabled) && self.disabled))",
         message = "http.tls: subjectAltNames are for the certificate that the operator issues: your own certificate"
-                + " (secretName) already has its names; remove one of the two",
+                + " (secretName) already has its names; remove one of the two, or prepare a change with trustSecrets",
         fieldPath = ".subjectAltNames")
 public record HttpTls(
         @Size(min = 1, max = 253)
@@ -27,7 +27,7 @@ public record HttpTls(
                         + " no node runs, for example with hibernate: true.")
         Boolean disabled,
 
-        @Size(max = 50)
+        @Size(max = 200)
         @JsonPropertyDescription(
                 "More host names and IP addresses for the certificate that the operator issues, for example"
                         + " search.example.org. It always has the names of the Services, localhost, and the address of a"
@@ -45,7 +45,15 @@ public record HttpTls(
         @JsonPropertyDescription(
                 "More certificate authorities whose clients the nodes accept, with clientAuthentication Optional or"
                         + " Required. At most 128 KiB of certificates. A change restarts no node.")
-        List<CaRef> clientCAs) {
+        List<CaRef> clientCAs,
+
+        @Size(max = 20)
+        @JsonPropertyDescription(
+                "Names of your Secrets from which clients read the authorities. The operator keeps ca.crt in them up to"
+                        + " date, and also tls.crt if there is no tls.key. Each needs the annotation"
+                        + " shardwright.dev/authorities-of with the name of the cluster. With secretName, they and"
+                        + " <cluster>-http-certs also get the operator's authority, so that you can remove secretName later.")
+        List<String> trustSecrets) {
 
     /** Whether clients must have a certificate. */
     public enum ClientAuthentication {
@@ -58,10 +66,11 @@ public record HttpTls(
         disabled = Boolean.TRUE.equals(disabled);
         subjectAltNames = Copies.of(subjectAltNames);
         clientCAs = Copies.of(clientCAs);
+        trustSecrets = Copies.of(trustSecrets);
     }
 
     public HttpTls withSubjectAltNames(List<String> names) {
-        return new HttpTls(secretName, disabled, names, clientAuthentication, clientCAs);
+        return new HttpTls(secretName, disabled, names, clientAuthentication, clientCAs, trustSecrets);
     }
 
     /** Whether nodes ask clients for a certificate. */

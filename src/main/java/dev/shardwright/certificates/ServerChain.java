@@ -96,6 +96,19 @@ public record ServerChain(List<X509Certificate> path, End end, Optional<String> 
         return CertificateAuthority.signed(certificate, certificate);
     }
 
+    /** Whether the way ends at a certificate that the client has. */
+    public boolean isTrusted() {
+        return end != End.NOT_TRUSTED;
+    }
+
+    /** When the first certificate on the way expires. */
+    public Instant ends() {
+        return path.stream()
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
     /** Empty if a strict client accepts the server under the names of its certificate. */
     public Optional<Flaw> flaw(Instant now) {
         String issuer = ChainDefects.shown(path.getLast().getIssuerX500Principal());

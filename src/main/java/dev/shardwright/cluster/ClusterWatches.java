@@ -14,6 +14,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.SecureSettingsReload;
 import dev.shardwright.cluster.plan.UpgradeRule;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.cluster.security.HttpSecret;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -170,7 +171,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         return new Realms.Realm(
                 cluster.getMetadata().getUid(),
                 target,
-                SecretData.text(children.own(Secret.class, cluster, Names.httpCertificates(name)), "tls.crt"),
+                HttpSecret.namesForClients(children.own(Secret.class, cluster, Names.httpCertificates(name))),
                 Stream.concat(
                                 result.seen().statefulSets().stream()
                                         .map(set -> set.getSpec().getTemplate().getMetadata()),

@@ -116,6 +116,8 @@ final class CrdFiles {
                 .listMap("status.plan", "node")
                 .listMap("status.autoscaling", "pool")
                 .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
+                .listSet("spec.http.tls.trustSecrets")
+                .maxItemLength("spec.http.tls.trustSecrets", LONGEST_HOST)
                 .maxProperties("spec.metadata.labels", MOST_LABELS)
                 .maxValueLength("spec.metadata.labels", LONGEST_LABEL)
                 .maxProperties("spec.metadata.annotations", MOST_LABELS);
@@ -214,6 +216,11 @@ final class CrdFiles {
                 .itemFormat("spec.http.service.loadBalancerSourceRanges", "cidr")
                 .remove("spec.http.tls", "clientAuthentication")
                 .remove("spec.http.tls", "clientCAs")
+                .remove("spec.http.tls", "trustSecrets")
+                .replaceInRules(
+                        "spec.http.tls", "(has(self.secretName) && !has(self.trustSecrets))", "has(self.secretName)")
+                .replaceInRules("spec.http.tls", ", or prepare a change with trustSecrets", "")
+                .maxItems("spec.http.tls.subjectAltNames", 50)
                 .describe("spec.secureSettings[].secretName", "Name of a Secret in this namespace.")
                 .describe(
                         "spec.external.credentialsSecretName",

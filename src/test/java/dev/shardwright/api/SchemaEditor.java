@@ -133,6 +133,21 @@ final class SchemaEditor {
         return this;
     }
 
+    SchemaEditor maxItems(String path, int count) {
+        at(path).put("maxItems", count);
+        return this;
+    }
+
+    /** Replaces a text in the rules of an object and in their messages, for example after a field was removed. */
+    SchemaEditor replaceInRules(String path, String text, String replacement) {
+        for (JsonNode rule : at(path).path("x-kubernetes-validations")) {
+            for (String part : List.of("rule", "message")) {
+                ((ObjectNode) rule).put(part, rule.path(part).asText().replace(text, replacement));
+            }
+        }
+        return this;
+    }
+
     SchemaEditor remove(String path, String field) {
         if (((ObjectNode) at(path).get("properties")).remove(field) == null) {
             throw new IllegalArgumentException("no field " + field + " in " + path);

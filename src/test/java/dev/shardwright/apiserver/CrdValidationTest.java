@@ -124,6 +124,9 @@ class CrdValidationTest {
                                 + " ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined,"
                                 + " UpgradeBlocked]}"),
                 new Create("own certificate", "http: {tls: {secretName: mine, disabled: false}}"),
+                new Create(
+                        "names for the certificate that follows the own one",
+                        "http: {tls: {secretName: mine, subjectAltNames: [es.example.org], trustSecrets: [public]}}"),
                 new Create("TLS off", "http: {tls: {disabled: true}}"),
                 new Create("names of the certificate", "http: {tls: {subjectAltNames: [es.example.org, '::1']}}"),
                 new Create(

@@ -59,9 +59,10 @@ public final class PlanExecutor {
     /** Does the steps for one reconcile. Returns the steps that failed. */
     public List<ApplyFailure> act(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         Map<String, String> before = actions.secretVersions(cluster, credentials.secrets());
-        List<ApplyFailure> failures = steps(cluster, seen, plan, credentials);
+        List<ApplyFailure> failures = new ArrayList<>(steps(cluster, seen, plan, credentials));
+        failures.addAll(new TrustSecretWriter(applier).write(cluster, seen, plan, credentials, failures.isEmpty()));
         actions.refreshSecrets(seen.pods(), before, actions.secretVersions(cluster, credentials.secrets()));
-        return failures;
+        return List.copyOf(failures);
     }
 
     private List<ApplyFailure> steps(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {

@@ -67,7 +67,8 @@ public final class UserSecrets implements AutoCloseable {
         configMaps.close();
     }
 
-    private static Set<String> names(ElasticClusterSpec spec) {
+    /** The names of the Secrets in a spec. */
+    public static Set<String> names(ElasticClusterSpec spec) {
         Set<String> names = new TreeSet<>();
         Stream.of(spec.auth().users(), spec.auth().roles(), spec.auth().userFiles())
                 .forEach(refs -> refs.stream().map(SecretRef::secretName).forEach(names::add));
@@ -76,6 +77,7 @@ public final class UserSecrets implements AutoCloseable {
         Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
         Optional.ofNullable(spec.certificates().authoritySecretName()).ifPresent(names::add);
         names.addAll(authorities(spec, CaRef::secretName));
+        names.addAll(spec.http().tls().trustSecrets());
         return names;
     }
 

@@ -33,6 +33,7 @@ final class CertificateManager {
     private final StoredCertificate transport;
     private final AddedAuthorities trustedCAs;
     private final boolean published;
+    private final HttpSecret httpSecret;
     private final StoredCertificate http;
     private final ClientCertificate client;
     private final List<Problem> warnings = new ArrayList<>();
@@ -59,7 +60,8 @@ final class CertificateManager {
         this.transport = mounted.trusting(mounted.trust().map(trustedCAs::without));
         this.client = ClientCertificate.of(cluster, existing.apply(Names.clientCertificate(name)));
         this.published = existing.apply(Names.transportAuthority(name)).isPresent();
-        this.http = StoredCertificate.of(Names.httpCertificates(name), existing.apply(Names.httpCertificates(name)));
+        this.httpSecret = HttpSecret.read(Names.httpCertificates(name), existing.apply(Names.httpCertificates(name)));
+        this.http = httpSecret.own();
     }
 
     /**
@@ -70,7 +72,7 @@ final class CertificateManager {
      * @param trusted the trusted authorities for the HTTP port in PEM format
      * @param pinned the user's own HTTP certificate
      * @param statuses the entries for the status
-     * @param rotating whether a replacement of the authorities waits until nodes have loaded certificates
+     * @param rotating whether a replacement of the authorities or of the user's certificate waits until nodes have loaded certificates
      */
     record Result(
             List<Secret> secrets,
@@ -115,11 +117,23 @@ final class CertificateManager {
         Authorities authorities = withClients(step.take(context, name));
 
         CertificateIssuer issuer = new CertificateIssuer(name, authorities, step, checks, now, warnings::add);
+        RotationContext after = context(authorities, supplied, loaded);
         return kept(
-                Optional.of(context(authorities, supplied, loaded)),
+                Optional.of(after),
                 issuer.transport(transport, names.transport()),
-                supplied().or(() -> issuesHttp() ? Optional.of(issuer.http(http, names.http())) : Optional.empty()),
+                issuesHttp()
+                        ? Optional.of(issuedHttp(issuer.http(http, names.http()), after))
+                        : supplied().map(own -> suppliedHttp(own, authorities)),
                 issuer.client(client.stored(), client.names()));
+    }
+
+    private HttpSecret issuedHttp(StoredCertificate issued, RotationContext context) {
+        boolean isLoaded = context.lacking(http).filter(List::isEmpty).isPresent();
+        return httpSecret.followedBy(issued, isLoaded, checks, now);
+    }
+
+    private HttpSecret suppliedHttp(StoredCertificate own, Authorities authorities) {
+        return tls.trustSecrets().isEmpty() ? HttpSecret.of(own) : HttpSecret.announcing(own, authorities.trustedHttp());
     }
 
     private Optional<UserAuthority> userAuthority(CertificateNames names, Optional<Authorities> stored) {
@@ -175,47 +189,60 @@ final class CertificateManager {
         }
         Optional<StoredCertificate> newHttp =
                 supplied().or(() -> Optional.of(http).filter(c -> issuesHttp() && c.isUsable()));
-        return kept(Optional.empty(), transport, newHttp, newClient);
+        return kept(Optional.empty(), transport, newHttp.map(HttpSecret::of), newClient);
     }
 
     /** @param rotation the authorities after this reconcile; empty if they are lost */
     private Result kept(
             Optional<RotationContext> rotation,
             StoredCertificate newTransport,
-            Optional<StoredCertificate> newHttp,
+            Optional<HttpSecret> newHttpSecret,
             Optional<StoredCertificate> newClient) {
+        Optional<StoredCertificate> newHttp = newHttpSecret.map(HttpSecret::own);
+        Optional<String> earlier = newHttpSecret.flatMap(HttpSecret::earlier);
+        // Until the nodes have replaced the user's certificate, clients trust exactly what they have trusted before.
+        Optional<String> httpTrust = earlier.isPresent()
+                ? newHttpSecret.flatMap(HttpSecret::added)
+                : newHttp.flatMap(StoredCertificate::trust);
         Optional<Authorities> authorities = rotation.map(RotationContext::authorities);
         List<Secret> secrets = new ArrayList<>();
         authorities.ifPresent(a -> secrets.add(AuthoritiesSecret.write(cluster, a)));
         if (newTransport.isUsable()) {
             secrets.add(transportSecret(newTransport));
         }
-        newHttp.filter(StoredCertificate::isUsable).ifPresent(c -> secrets.add(c.secret(cluster)));
+        newHttpSecret.filter(c -> c.own().isUsable()).ifPresent(c -> secrets.add(c.secret(cluster)));
         newClient
                 .filter(StoredCertificate::isUsable)
                 .ifPresent(c -> secrets.add(
-                        client.secret(c, newHttp.flatMap(StoredCertificate::trust), sources, now, warnings::add)));
+                        client.secret(c, newHttpSecret.flatMap(HttpSecret::trust), sources, now, warnings::add)));
         publishedAuthority(newTransport).ifPresent(secrets::add);
         // Nodes reload a new certificate within a minute or two. Until then, they use a certificate from one of the
         // operator's authorities.
         List<String> trusted = new ArrayList<>();
-        newHttp.flatMap(StoredCertificate::trust).ifPresent(trusted::add);
+        httpTrust.ifPresent(trusted::add);
         authorities
                 .map(Authorities::trustedHttp)
                 .filter(pem -> tls.enabled() && !trusted.contains(pem))
                 .ifPresent(trusted::add);
-        Optional<String> pinned =
-                Optional.ofNullable(tls.secretName()).flatMap(own -> newHttp.flatMap(StoredCertificate::certificate));
+        Optional<String> pinned = tls.secretName() == null ? earlier : newHttp.flatMap(StoredCertificate::certificate);
         // Kibana and applications get these and the pinned chain. OpenSSL accepts them only together with the root.
         pinned.flatMap(chain -> checks.missingRoot(chain, String.join("\n", trusted) + "\n" + chain))
                 .ifPresent(trusted::add);
+        warnings.addAll(new TrustSecrets(cluster, sources.secrets()).warnings());
         return new Result(
                 secrets,
                 List.copyOf(trusted),
                 pinned,
                 new CertificateStatuses(rotation, checks)
-                        .of(newTransport, newHttp, tls.secretName() != null, newClient.filter(c -> tls.asksClients())),
-                authorities.filter(a -> a.phase() != Authorities.Phase.Stable).isPresent(),
+                        .of(
+                                newTransport,
+                                newHttpSecret,
+                                tls.secretName() != null,
+                                newClient.filter(c -> tls.asksClients())),
+                earlier.isPresent()
+                        || authorities
+                                .filter(a -> a.phase() != Authorities.Phase.Stable)
+                                .isPresent(),
                 warnings,
                 problems);
     }
@@ -261,6 +288,7 @@ final class CertificateManager {
             HttpCertificateCopy own =
                     HttpCertificateCopy.of(source, sources.secrets().apply(source), http, checks, now);
             own.warning().ifPresent(warnings::add);
+            own.endsSoon(source, checks, now).ifPresent(warnings::add);
             own.problem().ifPresent(problems::add);
             return own.copy();
         });

@@ -19,17 +19,29 @@ record CertificateStatuses(Optional<RotationContext> rotation, CertificateChecks
     /** Each certificate with the authority that signed it. The operator does not replace that of the user's own certificate. */
     List<CertificateStatus> of(
             StoredCertificate transport,
-            Optional<StoredCertificate> http,
+            Optional<HttpSecret> http,
             boolean ownHttp,
             Optional<StoredCertificate> client) {
         Optional<AuthorityPair> signers =
                 rotation.map(context -> context.authorities().current());
         List<CertificateStatus> statuses =
-                new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport)));
-        http.ifPresent(
-                c -> statuses.addAll(of("http", c, signers.filter(s -> !ownHttp).map(AuthorityPair::http))));
-        client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client))));
+                new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport), progress()));
+        http.ifPresent(c -> statuses.addAll(
+                of("http", c.own(), signers.filter(s -> !ownHttp).map(AuthorityPair::http), progress(c))));
+        client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client), progress())));
         return List.copyOf(statuses);
+    }
+
+    private Optional<String> progress() {
+        return rotation.flatMap(CertificateStatuses::describe);
+    }
+
+    private Optional<String> progress(HttpSecret http) {
+        if (http.earlier().isEmpty()) {
+            return progress();
+        }
+        return rotation.map(context -> "the earlier certificate is still trusted; it waits for "
+                + nodes(context.lacking(http.own())) + " to use the new one");
     }
 
     /** The progress of a replacement for messages; empty if there is none. */
@@ -48,12 +60,10 @@ record CertificateStatuses(Optional<RotationContext> rotation, CertificateChecks
 
     /** An authority ends with the first of its issuers. */
     private List<CertificateStatus> of(
-            String name, StoredCertificate certificate, Optional<CertificateAuthority> signer) {
+            String name, StoredCertificate certificate, Optional<CertificateAuthority> signer, Optional<String> replaced) {
         List<CertificateStatus> statuses = new ArrayList<>();
         end(certificate.certificate()).ifPresent(end -> statuses.add(new CertificateStatus(name, end, null)));
-        String progress = signer.flatMap(s -> rotation)
-                .flatMap(CertificateStatuses::describe)
-                .orElse(null);
+        String progress = signer.flatMap(s -> replaced).orElse(null);
         signer.map(authority -> checks.chain(authority).ends().toString())
                 .or(() -> end(certificate.trust()))
                 .ifPresent(end -> statuses.add(new CertificateStatus(name + "-ca", end, progress)));

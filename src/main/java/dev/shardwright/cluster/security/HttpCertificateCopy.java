@@ -2,12 +2,14 @@ package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateChecks;
+import dev.shardwright.certificates.CertificateInfo;
 import dev.shardwright.certificates.ServerChain;
 import dev.shardwright.certificates.ServerChain.Flaw;
 import dev.shardwright.certificates.SuppliedCertificate;
 import dev.shardwright.cluster.plan.Problem;
 import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +25,12 @@ import java.util.stream.Stream;
 public record HttpCertificateCopy(
         Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
     private static final String FIELD = "spec.http.tls.secretName: ";
+
+    /** As long before the end as the alert CertificateEnds fires. */
+    private static final Duration NOTICE = Duration.ofDays(30);
+
+    /** A tool that renews a short-lived certificate does so before this part of its lifetime is left. */
+    private static final int LAST_PART = 10;
 
     /**
      * Updates or keeps the copy.
@@ -117,6 +125,26 @@ public record HttpCertificateCopy(
         return checks.missingRoot(chain, trusted)
                 .map(root -> trusted.stripTrailing() + "\n" + root)
                 .orElse(trusted);
+    }
+
+    /** The warning that the copy expires soon; empty if it has time, or if another warning says more. */
+    Optional<Problem> endsSoon(String source, CertificateChecks checks, Instant now) {
+        if (copy.isEmpty() || warning.isPresent()) {
+            return Optional.empty();
+        }
+        String chain = copy.get().certificate().orElseThrow();
+        CertificateInfo leaf = checks.info(chain).orElseThrow();
+        Instant end = checks.server(chain, trusted(copy.get(), checks)).ends();
+        Duration lastPart = Duration.between(leaf.notBefore(), leaf.notAfter()).dividedBy(LAST_PART);
+        if (now.plus(lastPart.compareTo(NOTICE) < 0 ? lastPart : NOTICE).isBefore(end)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ConditionReason.HttpCertificateEnds,
+                FIELD + "Secret " + source + ": "
+                        + (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate")
+                        + " expires at " + end + ", and the operator does not renew it. Renew it there. Or let clients"
+                        + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
     }
 
     public Optional<String> message() {

@@ -84,7 +84,15 @@ record RotationContext(
         if (!Stream.concat(leaves.stream(), client.stream()).allMatch(this::isWritten)) {
             return Optional.empty();
         }
-        Set<String> awaited = awaited();
+        return lacking(awaited());
+    }
+
+    /** The nodes that are not known to have loaded this certificate; empty if nothing is known. */
+    Optional<List<String>> lacking(StoredCertificate certificate) {
+        return certificate.certificate().flatMap(checks::info).flatMap(info -> lacking(Set.of(info.serial())));
+    }
+
+    private Optional<List<String>> lacking(Set<String> awaited) {
         return loaded.map(nodes -> nodes.entrySet().stream()
                 .filter(node -> !node.getValue().containsAll(awaited))
                 .map(Map.Entry::getKey)

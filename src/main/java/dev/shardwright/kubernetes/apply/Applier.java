@@ -115,6 +115,16 @@ public final class Applier {
         }
     }
 
+    /** Applies single fields to an object of a user. The caller has checked that this is allowed and needed. */
+    public Optional<ApplyFailure> applyToForeign(HasMetadata fields) {
+        try {
+            api.apply(fields);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.of(ApiErrors.failure(named(fields).object(), e));
+        }
+    }
+
     /** Asks the API server in a dry run whether it accepts an object. */
     public <T extends HasMetadata> Optional<ApplyFailure> dryRun(DesiredObject<T> wanted) {
         Optional<T> cached = cached(wanted);
@@ -272,13 +282,7 @@ public final class Applier {
                                 ApplyFailure.Kind.StillDeleting,
                                 object,
                                 object + " belongs to a deleted resource of this name; waiting until it is deleted")
-                        : new ApplyFailure(
-                                ApplyFailure.Kind.NameTaken,
-                                object,
-                                Ownership.whyTaken(
-                                        owner,
-                                        object,
-                                        !(existing instanceof StatefulSet) && Ownership.orphaned(owner, existing))));
+                        : new ApplyFailure(ApplyFailure.Kind.NameTaken, object, Ownership.whyTaken(owner, existing)));
     }
 
     /** Whether the plan knew the existing object: it finds the objects of a cluster in the caches, by their label. */

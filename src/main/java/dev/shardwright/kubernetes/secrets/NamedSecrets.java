@@ -36,7 +36,7 @@ public final class NamedSecrets extends NamedObjects<Secret> {
                 Optional.ofNullable(metadata.getAnnotations()).orElse(Map.of());
         return Names.OPERATOR.equals(labels.get(Labels.MANAGED_BY))
                 || Stream.concat(labels.keySet().stream(), annotations.keySet().stream())
-                        .anyMatch(key -> key.startsWith(Names.GROUP + "/"))
+                        .anyMatch(key -> key.startsWith(Names.GROUP + "/") && !key.equals(Labels.AUTHORITIES_OF))
                 || Stream.ofNullable(metadata.getOwnerReferences())
                         .flatMap(List::stream)
                         .anyMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));

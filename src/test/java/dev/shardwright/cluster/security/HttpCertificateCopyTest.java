@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,8 @@ class HttpCertificateCopyTest {
         supply(ONE);
         store.reconcile();
         store.specify("");
+        store.reconcile();
+        store.loaded = Optional.of(Map.of());
         store.reconcile();
         assertThat(store.text("es-http-certs", "ca.crt")).isEqualTo(store.text("es-ca", "http.crt"));
         assertThat(store.dryRun().pinnedCertificate()).isEmpty();
