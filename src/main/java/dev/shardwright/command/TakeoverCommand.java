@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.kubeconfig.Kubeconfig;
 import dev.shardwright.takeover.TakeoverRequest;
+import dev.shardwright.takeover.TakeoverRequest.Goal;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.UserCluster;
 import dev.shardwright.takeover.objects.CommandLines;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -51,6 +53,9 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--rollback", description = "move the nodes back to the old owner")
     boolean rollback;
 
+    @Option(names = "--finish", description = "after the takeover: delete the old owner's objects, if none is in use")
+    boolean finish;
+
     @Option(names = "--print-resource", description = "print the ElasticCluster, and change nothing")
     boolean printResource;
 
@@ -69,6 +74,9 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--gitops-suspended", description = "confirm that Argo CD or Flux does not apply the old objects")
     boolean gitOpsSuspended;
 
+    @Option(names = "--gitops-removed", description = "for --finish: confirm that Argo CD or Flux no longer has the old objects")
+    boolean gitOpsRemoved;
+
     @Option(
             names = "--password-secret",
             paramLabel = "NAME",
@@ -81,8 +89,8 @@ final class TakeoverCommand implements Callable<Integer> {
             description = "the certificate of the old nodes or of their authority, in PEM format")
     String httpCa;
 
-    @Option(names = "--timeout", paramLabel = "MINUTES", description = "stop if one wait lasts longer; default: 30")
-    int minutes = 30;
+    @Option(names = "--timeout", paramLabel = "TIME", description = "stop if one wait lasts longer, such as 90s, 6m or 1h; a plain number is minutes; default: 30m")
+    String timeout = "30";
 
     @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: KUBECONFIG, or ~/.kube/config")
     Path kubeconfig;
@@ -104,11 +112,11 @@ final class TakeoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (minutes < 1) {
-            throw new InvalidInputException("--timeout must be at least 1");
-        }
-        if (printResource && rollback) {
-            throw new InvalidInputException("use either --print-resource or --rollback");
+        Duration patience = TakeoverRequest.patience(timeout)
+                .orElseThrow(() -> new InvalidInputException(
+                        "--timeout must be at least 1 second, written as 90s, 6m, 1h30m or a number of minutes: " + timeout));
+        if (Stream.of(printResource, rollback, finish).filter(given -> given).count() > 1) {
+            throw new InvalidInputException("use either --print-resource, --rollback or --finish");
         }
         if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
             throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
@@ -127,6 +135,7 @@ final class TakeoverCommand implements Callable<Integer> {
                 Optional.ofNullable(file).map(this::resource),
                 Optional.ofNullable(passwordSecret),
                 trust);
+        Goal goal = finish ? Goal.FINISH : rollback ? Goal.ROLLBACK : Goal.MOVE;
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
             return new UserCluster(
@@ -134,7 +143,7 @@ final class TakeoverCommand implements Callable<Integer> {
                             Optional.ofNullable(namespace))
                     .run(
                             new TakeoverRequest(
-                                    Optional.ofNullable(source), mode, rollback, Duration.ofMinutes(minutes), choices, commandLines()),
+                                    Optional.ofNullable(source), mode, goal, gitOpsRemoved, patience, choices, commandLines()),
                             terminal.out(),
                             terminal.err())
                     .number();
@@ -150,7 +159,11 @@ final class TakeoverCommand implements Callable<Integer> {
         List<String> options = new ArrayList<>();
         addOption(options, "--source", source);
         addOption(options, "--http-ca", httpCa);
-        return new CommandLines(List.of("java", "-jar", "shardwright.jar"), connection, options);
+        List<String> program = Program.words(
+                Path.of(System.getProperty("java.home")),
+                System.getProperty("java.class.path"),
+                System.getenv());
+        return new CommandLines(program, connection, options);
     }
 
     private static void addOption(List<String> words, String name, Object value) {

@@ -2,8 +2,11 @@ package dev.shardwright.takeover;
 
 import dev.shardwright.takeover.access.Kubernetes;
 import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.plan.Step;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The rights that the user needs. */
@@ -27,6 +30,18 @@ final class Rights {
                 .forEach(kind -> need(kubernetes, kind, "", missing, "get", "create", "update", "delete"));
         Stream.of(Kind.STATEFUL_SET, Kind.POD, Kind.SERVICE, Kind.VOLUME)
                 .forEach(kind -> need(kubernetes, kind, "", missing, "update"));
+        return missing;
+    }
+
+    static List<String> missingForDeleting(Kubernetes kubernetes, List<Step> steps) {
+        Set<Kind<?>> kinds = new LinkedHashSet<>();
+        for (Step step : steps) {
+            if (step instanceof Step.Delete delete) {
+                kinds.add(Kind.of(delete.object()));
+            }
+        }
+        List<String> missing = new ArrayList<>();
+        kinds.forEach(kind -> need(kubernetes, kind, "", missing, "delete"));
         return missing;
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.takeover;
 
+import dev.shardwright.takeover.TakeoverRequest.Goal;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.access.Observer;
@@ -59,13 +60,13 @@ public final class Takeover {
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                Optional<ExitCode> code = decide(observer.readAll(Takeover::volumesOfSources));
+                Optional<ExitCode> code = decide(observer.read(any -> List.of()));
                 if (code.isPresent()) {
                     return code.get();
                 }
             } catch (KubernetesFailure e) {
                 if (e.isRefusal() || attempt >= ATTEMPTS) {
-                    return output.stop(e.getMessage());
+                    return output.stop(e.getMessage(), "Run the same command again.");
                 }
             }
         }
@@ -120,6 +121,10 @@ public final class Takeover {
                         sources.stream().map(Source::name), records.stream().map(TakeoverRecord::sourceName))
                 .sorted()
                 .toList();
+        if (request.goal() == Goal.FINISH && chosen.isEmpty()) {
+            return refuse("Namespace " + namespace.name() + " has no takeover" + request.source().map(name -> " of " + name).orElse("")
+                    + " that --finish could end. Run the takeover first, or check --namespace and --context.");
+        }
         if (chosen.size() + fresh.size() != 1) {
             return refuse(
                     names.isEmpty()
@@ -128,7 +133,18 @@ public final class Takeover {
                             : "Choose a cluster of namespace " + namespace.name() + " with --source: "
                                     + String.join(", ", names) + ".");
         }
-        return request.rollback() ? Optional.of(removeCopies(namespace)) : start.of(fresh.getFirst(), namespace);
+        return request.rollback() ? Optional.of(removeCopies(namespace)) : begin(fresh.getFirst());
+    }
+
+    /** The checks need more kinds than a step. The result is also empty if the source has changed in between. */
+    private Optional<ExitCode> begin(Source chosen) {
+        Namespace namespace = observer.readAll(Takeover::volumesOfSources);
+        for (Source source : Source.in(namespace)) {
+            if (source.kind() == chosen.kind() && source.name().equals(chosen.name())) {
+                return start.of(source, namespace);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean isChosen(String name) {
@@ -155,13 +171,16 @@ public final class Takeover {
             output.resource(record);
             return Optional.of(ExitCode.DONE);
         }
+        if (request.goal() == Goal.FINISH) {
+            return Optional.of(new TakeoverFinish(observer, time, request, output, record).run());
+        }
         Side to = request.rollback() ? Side.OLD : Side.NEW;
         if (to != record.to() && record.phase() != Phase.MOVING) {
             return refuse(
                     request.rollback()
                             ? "All nodes have moved to ElasticCluster " + record.cluster()
                                     + ", so there is no way back."
-                            : "A rollback is almost finished. Run takeover --rollback to its end first.");
+                            : "A rollback is almost finished. Run it to its end first:\n  " + request.commands().takeover("--rollback"));
         }
         if (request.choices().fullStop()
                 && !record.fullStop()
@@ -173,10 +192,10 @@ public final class Takeover {
                 .to(to)
                 .gitOpsSuspended(record.gitOpsSuspended() || request.choices().gitOpsSuspended())
                 .build();
-        StepLoop loop = new StepLoop(observer, time, request, output, wanted);
+        MovePlanner planner = new MovePlanner(observer, request, wanted);
         if (request.mode() == Mode.DRY_RUN) {
             output.list("Steps, of which some may be done", Outline.steps(wanted));
-            output.line("Next: " + loop.preview());
+            output.line("Next: " + planner.preview().line());
             return Optional.of(ExitCode.DONE);
         }
         if (!wanted.equals(record)) {
@@ -187,7 +206,9 @@ public final class Takeover {
             output.progress("Record that the nodes move " + (to == Side.OLD ? "back" : "to the operator"));
             time.sleep(TURN);
         }
-        return Optional.of(loop.run());
+        String wayOn = "To move the nodes to the operator, or to move them back, run one of:\n  "
+                + request.commands().takeover() + "\n  " + request.commands().takeover("--rollback");
+        return Optional.of(new StepLoop(observer, time, request, output, record.cluster(), planner).run(wayOn));
     }
 
     private Optional<ExitCode> refuse(String obstacle) {

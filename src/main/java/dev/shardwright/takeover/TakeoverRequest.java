@@ -1,5 +1,6 @@
 package dev.shardwright.takeover;
 
+import dev.shardwright.kubernetes.Durations;
 import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.preflight.Choices;
 import java.time.Duration;
@@ -10,11 +11,28 @@ import java.util.Optional;
  *
  * @param source the name of the source, if the namespace has several
  * @param patience how long one wait may last
+ * @param gitOpsRemoved whether the user confirms that no GitOps tool has the old objects any more
  */
 public record TakeoverRequest(
-        Optional<String> source, Mode mode, boolean rollback, Duration patience, Choices choices, CommandLines commands) {
+        Optional<String> source, Mode mode, Goal goal, boolean gitOpsRemoved, Duration patience, Choices choices, CommandLines commands) {
+    /** Reads the option --timeout. The result is empty if it is not a time of at least one second. */
+    public static Optional<Duration> patience(String text) {
+        return Durations.parse(text.matches("[+]?[0-9]+") ? text + "m" : text).filter(time -> time.toSeconds() >= 1);
+    }
+
     TakeoverRequest inNamespace(String namespace) {
-        return new TakeoverRequest(source, mode, rollback, patience, choices, commands.inNamespace(namespace));
+        return new TakeoverRequest(source, mode, goal, gitOpsRemoved, patience, choices, commands.inNamespace(namespace));
+    }
+
+    boolean rollback() {
+        return goal == Goal.ROLLBACK;
+    }
+
+    /** What the command is to reach. */
+    public enum Goal {
+        MOVE,
+        ROLLBACK,
+        FINISH
     }
 
     /** Only a run writes. */

@@ -12,8 +12,10 @@ import dev.shardwright.takeover.access.PodLogins;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.Json;
+import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.Outline;
 import dev.shardwright.takeover.plan.Preparation;
 import dev.shardwright.takeover.plan.TakeoverRecord;
@@ -37,13 +39,19 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
 
     /** The result is empty if the takeover has begun. */
     Optional<ExitCode> of(Source source, Namespace namespace) {
-        Preflight preflight = Preflight.of(facts(source, namespace));
+        Map<String, List<PodLogin>> logins = logins(source, namespace);
+        Preflight preflight = Preflight.of(facts(source, namespace, logins));
         if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE
                 && preflight.record().isPresent()) {
             output.resource(preflight.record().get());
             return Optional.of(ExitCode.DONE);
         }
         Findings findings = preflight.findings();
+        if (source.front(namespace).security().isEnabled()) {
+            new LoginChecks(source, namespace, request.choices(), request.commands())
+                    .obstacles(askEachPod(namespace, logins))
+                    .forEach(findings::obstacle);
+        }
         Rights.missingForWriting(observer.kubernetes()).forEach(findings::obstacle);
         if (observer.kubernetes().hasOperator().equals(Optional.of(false))) {
             findings.obstacle(
@@ -53,8 +61,8 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
 
         output.line("Source: " + source + ", "
                 + source.sets().stream().mapToInt(NodeSet::replicas).sum() + " nodes in namespace " + namespace.name());
-        output.list("Notes", findings.notes());
-        output.list("Changes", findings.changes());
+        output.findings("Notes", findings.notes());
+        output.findings("Changes", findings.changes());
         if (request.mode() == TakeoverRequest.Mode.DRY_RUN) {
             preflight
                     .record()
@@ -81,13 +89,29 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
         return Optional.empty();
     }
 
-    private SourceFacts facts(Source source, Namespace namespace) {
+    private Map<String, List<PodLogin>> logins(Source source, Namespace namespace) {
+        Optional<String> password = request.choices().password(source.front(namespace));
+        Map<String, List<PodLogin>> logins = new LinkedHashMap<>();
+        for (NodeSet set : source.sets()) {
+            List<PodLogin> login = List.of(PodLogins.ofOld(set, password, request.choices().httpTrust()));
+            set.podNames().forEach(pod -> logins.put(pod, login));
+        }
+        return logins;
+    }
+
+    private Map<String, Reply<?>> askEachPod(Namespace namespace, Map<String, List<PodLogin>> logins) {
+        Map<String, Reply<?>> replies = new LinkedHashMap<>();
+        logins.forEach((pod, login) -> {
+            if (namespace.get(Kind.POD, pod).filter(Pods::isRunning).isPresent()) {
+                replies.put(pod, observer.ask(namespace, pod, login, TakeoverApi::certificateSerials));
+            }
+        });
+        return replies;
+    }
+
+    private SourceFacts facts(Source source, Namespace namespace, Map<String, List<PodLogin>> logins) {
         Choices choices = request.choices();
-        Optional<String> password = choices.password(source.front(namespace));
-        Map<String, PodLogin> pods = new LinkedHashMap<>();
-        source.sets().forEach(set -> set.podNames()
-                .forEach(pod -> pods.put(pod, PodLogins.ofOld(set, password, choices.httpTrust()))));
-        Observer.Contact contact = observer.contact(namespace, pods);
+        Observer.Contact contact = observer.contact(namespace, logins);
         return new SourceFacts(
                 source,
                 namespace,

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.access.Kubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.objects.Edits;
+import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.objects.Selectors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -23,6 +27,7 @@ final class FakeKubernetes implements Kubernetes {
     private int version;
 
     final Set<String> forbidden = new HashSet<>();
+    final Map<String, String> warnings = new HashMap<>();
     boolean operatorRuns = true;
     Runnable beforeRead = () -> {};
     Consumer<StoredObject> beforeDelete = object -> {};
@@ -81,7 +86,23 @@ final class FakeKubernetes implements Kubernetes {
         if (!may("list", kind, "")) {
             throw new KubernetesFailure(403, kind.plural() + " is forbidden");
         }
-        return all(kind).stream().map(object -> typed(kind, object)).toList();
+        return all(kind).stream()
+                .filter(object -> !object.text("/type").equals("helm.sh/release.v1"))
+                .map(object -> typed(kind, object))
+                .toList();
+    }
+
+    @Override
+    public List<Secret> helmRecords(String release) {
+        return all(Kind.SECRET).stream()
+                .filter(secret -> Selectors.matches(HelmReleases.labels(release), secret.labels()))
+                .map(secret -> typed(Kind.SECRET, secret))
+                .toList();
+    }
+
+    @Override
+    public Optional<String> lastWarning(HasMetadata object) {
+        return Optional.ofNullable(warnings.get(Metadata.title(object)));
     }
 
     @Override

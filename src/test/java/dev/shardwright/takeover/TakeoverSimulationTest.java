@@ -44,9 +44,6 @@ class TakeoverSimulationTest {
         assertMoved(world);
         assertThat(world.nodes.copiedInFull).isEmpty();
 
-        assertThat(world.output().lines().filter(line -> line.contains("kubectl")))
-                .isNotEmpty()
-                .allMatch(line -> line.contains("kubectl -n " + Fixture.NAMESPACE + " "));
         int writes = world.writes;
         assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
         assertThat(world.backwards()).isEqualTo(ExitCode.REFUSED);

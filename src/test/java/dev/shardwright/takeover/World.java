@@ -2,21 +2,30 @@ package dev.shardwright.takeover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.takeover.TakeoverApi;
+import dev.shardwright.kubeconfig.PodLogin;
+import dev.shardwright.takeover.TakeoverRequest.Goal;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
 import dev.shardwright.takeover.objects.CommandLines;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.preflight.Choices;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.Serial;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +42,11 @@ final class World implements Time {
     final FakeNodes nodes;
     final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
+    final Map<String, String> passwords = new HashMap<>();
     Choices choices;
     Optional<String> source = Optional.empty();
     CommandLines commands = new CommandLines(List.of("java", "-jar", "shardwright.jar"), List.of(), List.of());
+    boolean gitOpsRemoved;
     boolean staysAvailable;
     int writes;
     Runnable afterWrite = () -> {};
@@ -174,16 +185,32 @@ final class World implements Time {
     }
 
     ExitCode run(Mode mode, boolean rollback) {
+        return run(mode, rollback ? Goal.ROLLBACK : Goal.MOVE);
+    }
+
+    ExitCode run(Mode mode, Goal goal) {
         PrintStream out = new PrintStream(printed, true, UTF_8);
-        TakeoverRequest request = new TakeoverRequest(source, mode, rollback, Duration.ofMinutes(1), choices, commands)
+        TakeoverRequest request = new TakeoverRequest(source, mode, goal, gitOpsRemoved, Duration.ofMinutes(1), choices, commands)
                 .inNamespace(Fixture.NAMESPACE);
         try {
-            return new Takeover(new Observer(api, (pod, login) -> nodes), this, request, out, out).run();
+            return new Takeover(new Observer(api, this::connect), this, request, out, out).run();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         } finally {
             require(!output().contains("ObjectMeta("), "a message shows a whole object instead of its title");
         }
+    }
+
+    /** A pod that has an entry in {@link #passwords} refuses each other one. */
+    private TakeoverApi connect(Pod pod, PodLogin login) {
+        String own = passwords.get(Metadata.name(pod));
+        if (own == null || login.authentication().equals(PodLogin.elastic(Optional.of(own)))) {
+            return nodes;
+        }
+        return (TakeoverApi) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {TakeoverApi.class},
+                (proxy, method, arguments) -> Reply.failure(FailureKind.UNAUTHORIZED, "The node answers 401."));
     }
 
     ExitCode forwards() {
@@ -196,9 +223,13 @@ final class World implements Time {
 
     /** Empty if the command was killed directly after this number of writes. */
     Optional<ExitCode> runKilledAfter(int count, boolean rollback) {
+        return runKilledAfter(count, rollback ? Goal.ROLLBACK : Goal.MOVE);
+    }
+
+    Optional<ExitCode> runKilledAfter(int count, Goal goal) {
         killAt = writes + count;
         try {
-            return Optional.of(run(Mode.RUN, rollback));
+            return Optional.of(run(Mode.RUN, goal));
         } catch (Killed e) {
             return Optional.empty();
         } finally {

@@ -2,14 +2,18 @@ package dev.shardwright.takeover.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.takeover.objects.Edits;
+import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,7 +22,9 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,11 +54,41 @@ public final class ClientKubernetes implements Kubernetes {
                     .map(document -> kind.read(Json.of(document)))
                     .toList();
         } catch (KubernetesFailure e) {
-            if (e.isNotFound()) {
+            // RBAC refuses a request before the server looks for the kind.
+            if (e.isNotFound() || (e.isForbidden() && !isInstalled(kind))) {
                 return List.of();
             }
             throw e;
         }
+    }
+
+    private boolean isInstalled(Kind<?> kind) {
+        APIResourceList served = call(() -> client.getApiResources(kind.apiVersion()));
+        return served != null && served.getResources().stream().anyMatch(resource -> resource.getName().equals(kind.plural()));
+    }
+
+    @Override
+    public List<Secret> helmRecords(String release) {
+        return call(() -> client.secrets().inNamespace(namespace).withLabels(HelmReleases.labels(release)).list()).getItems();
+    }
+
+    @Override
+    public Optional<String> lastWarning(HasMetadata object) {
+        try {
+            return client.v1().events().inNamespace(namespace)
+                    .withFields(Map.of("involvedObject.uid", Metadata.uid(object), "type", "Warning"))
+                    .list()
+                    .getItems()
+                    .stream()
+                    .max(Comparator.comparing(ClientKubernetes::time))
+                    .map(event -> event.getReason() + ", " + event.getMessage());
+        } catch (KubernetesClientException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String time(Event event) {
+        return Objects.requireNonNullElse(event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
     }
 
     @Override

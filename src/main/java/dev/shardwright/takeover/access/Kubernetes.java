@@ -2,6 +2,7 @@ package dev.shardwright.takeover.access;
 
 import dev.shardwright.takeover.objects.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +26,12 @@ public interface Kubernetes {
 
     /** Deletes an object only if it still has this version. */
     void delete(HasMetadata object);
+
+    /** Returns the Secrets in which Helm stores the revisions of a release. */
+    List<Secret> helmRecords(String release);
+
+    /** Returns the last warning among the events of an object. It is empty also if the events cannot be read. */
+    Optional<String> lastWarning(HasMetadata object);
 
     /** @param subresource for example portforward; empty for the object itself */
     boolean may(String verb, Kind<?> kind, String subresource);

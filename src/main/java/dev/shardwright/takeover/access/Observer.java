@@ -65,36 +65,49 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
         return new Namespace(kubernetes.namespace(), all, forbidden);
     }
 
-    /** Asks ready pods first. */
-    public Contact contact(Namespace namespace, Map<String, PodLogin> pods) {
-        Contact last = new Contact(Reply.failure(FailureKind.NO_ENDPOINT, "No pod runs."), Optional.empty());
-        List<Pod> running = pods.keySet().stream()
+    /**
+     * Asks ready pods first.
+     *
+     * @param pods the logins of each pod, of which the next is tried if the pod refuses one
+     */
+    public Contact contact(Namespace namespace, Map<String, List<PodLogin>> pods) {
+        Reply<ClusterFacts> last = Reply.failure(FailureKind.NO_ENDPOINT, "No pod runs.");
+        List<String> running = pods.keySet().stream()
                 .flatMap(name -> namespace.get(Kind.POD, name).stream())
                 .filter(Pods::isRunning)
                 .sorted(Comparator.comparing(pod -> !Pods.isReady(pod)))
                 .limit(MOST_PODS)
+                .map(Metadata::name)
                 .toList();
-        for (Pod pod : running) {
-            TakeoverApi api = connections.to(pod, pods.get(Metadata.name(pod)));
-            Reply<ClusterFacts> reply = api.facts();
-            if (!(reply instanceof Reply.Failure<ClusterFacts>(var problem, var message))) {
-                return new Contact(reply, Optional.of(api));
+        for (String pod : running) {
+            switch (ask(namespace, pod, pods.get(pod), Observer::contact)) {
+                case Reply.Answer<Contact>(var contact) -> {
+                    return contact;
+                }
+                case Reply.Failure<Contact>(var problem, var message) -> last = Reply.failure(problem, pod + ": " + message);
             }
-            String text = Metadata.name(pod) + ": " + PortForwards.withoutAddress(message);
-            last = new Contact(Reply.failure(problem, text), Optional.empty());
         }
-        return last;
+        return new Contact(last, Optional.empty());
     }
 
-    /** Sends a request to one pod. */
-    public <T> Reply<T> ask(Namespace namespace, String pod, PodLogin login, Function<TakeoverApi, Reply<T>> question) {
+    private static Reply<Contact> contact(TakeoverApi api) {
+        return api.facts().then(facts -> Reply.answer(new Contact(Reply.answer(facts), Optional.of(api))));
+    }
+
+    /** Sends a request to one pod, with the first login that it does not refuse. */
+    public <T> Reply<T> ask(Namespace namespace, String pod, List<PodLogin> logins, Function<TakeoverApi, Reply<T>> question) {
         Optional<Pod> running = namespace.get(Kind.POD, pod).filter(Pods::isRunning);
-        if (running.isEmpty()) {
-            return Reply.failure(FailureKind.NO_ENDPOINT, "The pod does not run.");
+        Reply<T> last = Reply.failure(FailureKind.NO_ENDPOINT, "The pod does not run.");
+        for (PodLogin login : running.isPresent() ? logins : List.<PodLogin>of()) {
+            Reply<T> reply = question.apply(connections.to(running.get(), login));
+            if (!(reply instanceof Reply.Failure<T>(var problem, var message))) {
+                return reply;
+            }
+            last = Reply.failure(problem, PortForwards.withoutAddress(message));
+            if (problem != FailureKind.UNAUTHORIZED) {
+                break;
+            }
         }
-        Reply<T> reply = question.apply(connections.to(running.get(), login));
-        return reply instanceof Reply.Failure<T>(var problem, var message)
-                ? Reply.failure(problem, PortForwards.withoutAddress(message))
-                : reply;
+        return last;
     }
 }

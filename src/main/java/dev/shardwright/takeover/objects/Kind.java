@@ -2,7 +2,12 @@ package dev.shardwright.takeover.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -48,6 +53,15 @@ public final class Kind<T extends HasMetadata> {
     public static final Kind<Ingress> INGRESS = typed(Ingress.class);
     public static final Kind<Kibana> KIBANA = typed(Kibana.class);
 
+    /** The resources of these kinds can name Secrets with the password and the authority of a cluster. */
+    private static final List<Kind<?>> OWN_CLIENTS = List.of(
+            KIBANA,
+            typed(SnapshotRepository.class),
+            typed(Restore.class),
+            typed(Migration.class),
+            typed(ClusterContent.class),
+            typed(IndexLifecycle.class));
+
     public static final Kind<GenericKubernetesResource> ECK =
             ofEck("elasticsearch", "v1", "Elasticsearch", "elasticsearches");
     public static final Kind<GenericKubernetesResource> ECK_KIBANA = ofEck("kibana", "v1", "Kibana", "kibanas");
@@ -83,9 +97,11 @@ public final class Kind<T extends HasMetadata> {
             VOLUME);
 
     /** Only the checks before and after the move read these kinds. The user may lack the right: see {@link Namespace}. */
-    public static final List<Kind<?>> SURROUNDINGS = Stream.<Kind<?>>concat(
-                    Stream.of(BUDGET, DEPLOYMENT, DAEMON_SET, JOB, CRON_JOB, INGRESS, KIBANA, ECK_AUTOSCALER, ECK_POLICY),
-                    ECK_CLIENTS.stream())
+    public static final List<Kind<?>> SURROUNDINGS = Stream.of(
+                    List.of(BUDGET, DEPLOYMENT, DAEMON_SET, JOB, CRON_JOB, INGRESS, ECK_AUTOSCALER, ECK_POLICY),
+                    OWN_CLIENTS,
+                    ECK_CLIENTS)
+            .<Kind<?>>flatMap(List::stream)
             .toList();
 
     public static final List<Kind<?>> ALL =

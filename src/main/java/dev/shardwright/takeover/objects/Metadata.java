@@ -48,6 +48,11 @@ public final class Metadata {
                 .toList();
     }
 
+    /** Says which finalizers hold an object back. The text is empty if it has none. */
+    public static String finalizers(HasMetadata object) {
+        return object.getFinalizers().isEmpty() ? "" : "it has the finalizers " + String.join(", ", object.getFinalizers()) + ".";
+    }
+
     /** Whether the controller has seen the last change of the spec. */
     public static boolean isObserved(StatefulSet set) {
         return set.getStatus() != null && isCurrent(set, set.getStatus().getObservedGeneration());

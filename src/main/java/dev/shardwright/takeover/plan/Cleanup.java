@@ -10,8 +10,8 @@ import dev.shardwright.takeover.plan.TakeoverRecord.Phase;
 import dev.shardwright.takeover.source.SourceKind;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The steps after the last node has moved. */
@@ -30,7 +30,8 @@ public final class Cleanup {
         TakeoverRecord record = state.record();
         if (state.cluster().isEmpty()) {
             return new Step.Blocked("ElasticCluster " + record.cluster()
-                    + " was deleted. Create it again: it adopts its claims." + " takeover --print-resource shows it.");
+                    + " was deleted. Create it again: it adopts its claims. This prints it:\n  "
+                    + state.commands().takeover("--print-resource"));
         }
         ElasticCluster cluster = state.cluster().get();
         if (Preparation.isOurs(cluster, record)) {
@@ -38,8 +39,7 @@ public final class Cleanup {
                 return state.waitForAnswer();
             }
             return Leftovers.ofOldOwner(state, state.facts().get())
-                    .or(() -> releaseServices(state))
-                    .or(() -> releaseSecrets(state))
+                    .or(() -> releases(record, state.namespace()).stream().findFirst())
                     .or(() -> state.namespace()
                             .get(Kind.SECRET, TakeoverRecord.keptUsers(record.cluster()))
                             .filter(users -> !RealmFiles.withoutInternal(users).equals(users))
@@ -50,7 +50,7 @@ public final class Cleanup {
                             Preparation.completed(cluster, record)));
         }
         if (!Metadata.isObserved(cluster)) {
-            return new Step.Wait("the operator to take charge of " + Metadata.title(cluster));
+            return Preparation.waitForOperator(state, "take charge of " + Metadata.title(cluster));
         }
         return state.namespace()
                 .get(Kind.SECRET, TakeoverRecord.oldAuthorities(record.cluster()))
@@ -58,30 +58,33 @@ public final class Cleanup {
                 .orElseGet(() -> TakeoverPlan.enter(state, Phase.FINISHED, "Record that the takeover is finished"));
     }
 
-    private static Optional<Step> releaseServices(TakeoverState state) {
-        return state.record().addresses().stream()
-                .filter(address -> !address.namesPods())
-                .flatMap(address -> state.namespace().get(Kind.SERVICE, address.service()).stream())
-                .filter(service -> !Metadata.owners(service, Kind.ECK).isEmpty())
-                .findFirst()
-                .map(service -> new Step.Write(
-                        "Keep " + Metadata.title(service) + ": remove its owner reference",
-                        Edits.copy(service, copy -> copy.getMetadata().getOwnerReferences().clear())));
+    /**
+     * Returns the objects of ECK that stay: the Services, and the two Secrets that applications mount. Clients that the
+     * command cannot see may use each of them.
+     */
+    static List<HasMetadata> ofClients(TakeoverRecord record, Namespace namespace) {
+        List<HasMetadata> kept = new ArrayList<>();
+        if (record.sourceKind() == SourceKind.ECK) {
+            record.addresses().forEach(address -> namespace.get(Kind.SERVICE, address.service()).ifPresent(kept::add));
+            Stream.of("-es-elastic-user", "-es-http-certs-public")
+                    .forEach(suffix -> namespace.get(Kind.SECRET, record.sourceName() + suffix).ifPresent(kept::add));
+        }
+        return kept;
     }
 
-    /** Applications mount ECK's Secrets with the password and with the public certificate, so these must stay. */
-    private static Optional<Step> releaseSecrets(TakeoverState state) {
-        return Stream.of("-es-elastic-user", "-es-http-certs-public")
-                .filter(suffix -> state.record().sourceKind() == SourceKind.ECK)
-                .flatMap(suffix -> state.namespace().get(Kind.SECRET, state.record().sourceName() + suffix).stream())
-                .filter(secret -> OWNER_LABELS_OF_ECK.stream().anyMatch(Metadata.labels(secret)::containsKey)
-                        || !secret.getMetadata().getOwnerReferences().isEmpty())
-                .findFirst()
-                .map(secret ->
-                        new Step.Write("Keep " + Metadata.title(secret) + ": remove the labels of its owner", Edits.copy(secret, copy -> {
-                            OWNER_LABELS_OF_ECK.forEach(Metadata.labels(copy)::remove);
-                            copy.getMetadata().getOwnerReferences().clear();
-                        })));
+    /** Returns the steps after which the objects of clients no longer go with ECK's resource. */
+    static List<Step> releases(TakeoverRecord record, Namespace namespace) {
+        List<Step> steps = new ArrayList<>();
+        for (HasMetadata object : ofClients(record, namespace)) {
+            HasMetadata released = Edits.copy(object, copy -> {
+                OWNER_LABELS_OF_ECK.forEach(Metadata.labels(copy)::remove);
+                copy.getMetadata().getOwnerReferences().removeIf(owner -> Kind.ECK.is(owner.getApiVersion(), owner.getKind()));
+            });
+            if (!released.equals(object)) {
+                steps.add(new Step.Write("Keep " + Metadata.title(object) + ": remove ECK as its owner", released));
+            }
+        }
+        return steps;
     }
 
     /** The record is deleted last. */
@@ -99,7 +102,7 @@ public final class Cleanup {
                 .or(() -> state.namespace().all(Kind.OF_STEPS).stream()
                         .filter(object -> Metadata.owners(object, Kind.CLUSTER).contains(record.cluster()))
                         .findFirst()
-                        .map(object -> new Step.Wait("Kubernetes to delete " + Metadata.title(object))))
+                        .map(object -> awaitDeletion(object)))
                 .or(() -> copies(state.namespace(), record.cluster()).stream()
                         .findFirst()
                         .map(Cleanup::delete))
@@ -124,7 +127,11 @@ public final class Cleanup {
                         .noneMatch(claim -> cluster.equals(Metadata.labels(claim).get(Labels.CLUSTER)));
     }
 
-    private static Step delete(HasMetadata object) {
+    static Step awaitDeletion(HasMetadata object) {
+        return new Step.Wait("Kubernetes to delete " + Metadata.title(object), Metadata.finalizers(object));
+    }
+
+    static Step delete(HasMetadata object) {
         return new Step.Delete("Delete " + Metadata.title(object), object);
     }
 }

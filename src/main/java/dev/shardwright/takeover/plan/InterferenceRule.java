@@ -12,11 +12,13 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReferenc
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds whatever would undo a step of a takeover. It is checked before each step. */
 public final class InterferenceRule {
-    private static final String MANAGED = "eck.k8s.elastic.co/managed";
+    static final String MANAGED = "eck.k8s.elastic.co/managed";
+    private static final String PAUSED = "eck.k8s.elastic.co/pause-orchestration";
 
     private InterferenceRule() {}
 
@@ -27,10 +29,7 @@ public final class InterferenceRule {
         if (kind == SourceKind.ECK && namespace.get(Kind.ECK, name).isPresent()) {
             HasMetadata resource = namespace.get(Kind.ECK, name).get();
             applied.add(resource);
-            if (!"false".equals(Metadata.annotations(resource).get(MANAGED))) {
-                found.add("ECK manages " + Metadata.title(resource) + ", and would start each stopped node again. Run: "
-                        + commands.kubectl("annotate", "elasticsearch", name, "--overwrite", MANAGED + "=false"));
-            }
+            managedByEck(resource, commands).ifPresent(found::add);
         }
         sets.forEach(set -> applied.add(set.statefulSet()));
         for (HasMetadata object : applied) {
@@ -58,8 +57,21 @@ public final class InterferenceRule {
         return found;
     }
 
+    /** With pause-orchestration, ECK still restores the selectors of its Services, its authorities and its seed hosts. */
+    static Optional<String> managedByEck(HasMetadata resource, CommandLines commands) {
+        Map<String, String> annotations = Metadata.annotations(resource);
+        if ("false".equals(annotations.get(MANAGED))) {
+            return Optional.empty();
+        }
+        String effect = "true".equals(annotations.get(PAUSED))
+                ? ". " + PAUSED + " is not enough: ECK would still reset its Services, certificates and seed hosts."
+                : ", and would start each stopped node again.";
+        return Optional.of("ECK manages " + Metadata.title(resource) + effect + " Run:\n  "
+                + commands.kubectl("annotate", Kind.ECK.resource(), Metadata.name(resource), "--overwrite", MANAGED + "=false"));
+    }
+
     /** Argo CD can also track by a label that Helm sets, too. Then only its field manager shows it. */
-    private static Optional<String> tracker(HasMetadata object) {
+    static Optional<String> tracker(HasMetadata object) {
         String marks = Metadata.labels(object).keySet() + " " + Metadata.annotations(object).keySet() + " "
                 + object.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getManager).toList();
         if (marks.contains("argocd")) {

@@ -95,7 +95,8 @@ final class OldNodes {
                         "Let Kubernetes update the files of " + Metadata.title(pod.get()),
                         Edits.withAnnotation(pod.get(), Labels.SECRETS_CHANGED, mark)));
             }
-            waits.add(new Step.Wait(node.before().pod() + " to have the operator's authority"));
+            waits.add(new Step.Wait(node.before().pod() + " to have the operator's authority",
+                    reply instanceof Reply.Failure<List<String>> failure ? failure.message() : "its files do not have it yet"));
         }
         return waits.stream().findFirst();
     }

@@ -1,5 +1,7 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.takeover.objects.CommandLines;
+import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.plan.TakeoverRecord.Address;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.SourceKind;
@@ -75,43 +77,26 @@ public final class Outline {
                 + node.on(to).claim();
     }
 
-    /** The start of a command for the user. It names the namespace, because that of the context can be another one. */
-    private static String kubectl(TakeoverRecord record) {
-        return "kubectl -n " + record.resource().at("/metadata/namespace").asText();
-    }
-
-    static String afterwards(TakeoverRecord record) {
-        String delete = "  " + kubectl(record) + " delete ";
-        String sets = record.nodes().stream()
-                .map(node -> node.before().statefulSet())
-                .distinct()
-                .collect(Collectors.joining(" "));
-        String claims = record.nodes().stream()
-                .filter(Node::keepsVolume)
-                .map(node -> node.before().claim())
-                .collect(Collectors.joining(" "));
-        String removal = record.sourceKind() == SourceKind.ECK
-                ? delete + "elasticsearch " + record.sourceName() + "\n"
-                : delete + "statefulset " + sets + "\n" + delete
-                        + "secret -l owner=helm,name=RELEASE   # not helm uninstall: it deletes the Services and Secrets that clients use\n";
-        return "The takeover is finished: the operator runs ElasticCluster " + record.cluster() + ".\n"
-                + "takeover --print-resource shows it for your repository. The volumes keep the reclaim policy Retain.\n"
-                + "First take the old cluster out of Argo CD, Flux and your scripts, without pruning. If it is applied again"
-                + " after the commands below, it starts an empty cluster and takes the Services back.\n"
+    static String afterwards(TakeoverRecord record, CommandLines commands) {
+        return "The takeover is finished: the operator runs ElasticCluster " + record.cluster()
+                + ". The volumes keep the reclaim policy Retain. Put this resource into your repository:\n  "
+                + commands.takeover("--print-resource") + "\n"
+                + "Take the old cluster out of Argo CD, Flux and your scripts, without pruning. If it is applied again"
+                + " after the next command, it starts an empty cluster and takes the Services back.\n"
                 + (record.sourceKind() == SourceKind.ECK
-                        ? "ECK disconnects each Kibana, Beat or agent whose elasticsearchRef names "
-                                + record.sourceName()
+                        ? "ECK disconnects each Kibana, Beat or agent whose elasticsearchRef names " + record.sourceName()
                                 + " when that is deleted. Give them the address and a user first.\n"
-                        : "")
-                + "The old objects have no pods and no volumes. Remove them, in this order:\n" + removal
-                + delete + "pvc --ignore-not-found " + claims;
+                        : "Do not run helm uninstall: it deletes the Services and Secrets that clients use.\n")
+                + "Then remove the old objects. The command checks that nothing in use goes with them:\n  "
+                + commands.takeover("--finish");
     }
 
-    public static String afterRollback(TakeoverRecord record) {
-        return "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain."
-                + (record.sourceKind() == SourceKind.ECK
-                        ? "\nLet ECK manage them again: " + kubectl(record) + " annotate elasticsearch "
-                                + record.sourceName() + " eck.k8s.elastic.co/managed-"
-                        : "");
+    public static String afterRollback(TakeoverRecord record, CommandLines commands) {
+        String result = "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain.";
+        if (record.sourceKind() != SourceKind.ECK) {
+            return result;
+        }
+        return result + "\nLet ECK manage them again:\n  "
+                + commands.kubectl("annotate", Kind.ECK.resource(), record.sourceName(), InterferenceRule.MANAGED + "-");
     }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.takeover.plan;
 
+import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -21,36 +23,69 @@ final class PodWaits {
         String name = node.on(side).pod();
         Optional<Pod> found = state.pod(side, node).filter(pod -> !pod.isMarkedForDeletion());
         if (found.isEmpty()) {
-            return new Step.Wait(
-                    "the pod " + name + " to be created" + (side == Side.NEW ? Preparation.stalled(state) : ""));
+            return new Step.Wait("the pod " + name + " to be created", whyNotScaled(state, side, node));
         }
         Pod pod = found.get();
         for (ContainerStatus container : Pods.containers(pod)) {
             String reason = waiting(container).map(ContainerStateWaiting::getReason).orElse("");
             if (PERMANENT.contains(reason)
                     || (reason.equals("CrashLoopBackOff") && container.getRestartCount() >= CRASHES)) {
-                return new Step.Blocked("The pod " + name + " does not start: " + reason + ". See:\n  "
+                return new Step.Blocked("The pod " + name + " does not start: " + error(state, pod) + ". See:\n  "
                         + state.commands().kubectl("describe", "pod", name) + "\n  "
                         + state.commands().kubectl("logs", name, "-c", container.getName()));
             }
         }
         if (Pods.phase(pod).equals("Pending")) {
-            String why = Pods.condition(pod, "PodScheduled").map(PodCondition::getMessage).orElse("");
-            return new Step.Wait("the pod " + name + " to start" + (why.isEmpty() ? "" : ": " + why));
+            return new Step.Wait("the pod " + name + " to start", error(state, pod));
         }
         if (state.facts().isEmpty()) {
             return state.waitForAnswer();
         }
         if (state.isMember(side, node)) {
-            return new Step.Wait("the pod " + name + " to be ready");
+            return new Step.Wait("the pod " + name + " to be ready", error(state, pod));
         }
-        return state.facts()
-                .get()
-                .member(name)
-                .<Step>map(other -> new Step.Blocked(name + " has joined with the node ID " + other.id()
-                        + " instead of " + node.id() + ", so it does not use the data on PersistentVolume "
-                        + node.volume() + ". Check the mounts of this pod."))
-                .orElse(new Step.Wait(name + " to join the cluster"));
+        Optional<ClusterView.Member> other = state.facts().get().member(name);
+        if (other.isPresent()) {
+            return new Step.Blocked(name + " has joined with the node ID " + other.get().id() + " instead of "
+                    + node.id() + ", so it does not use the data on PersistentVolume " + node.volume()
+                    + ". Check the mounts of this pod.");
+        }
+        return new Step.Wait(
+                name + " to join the cluster",
+                (error(state, pod) + " Its log says why:").strip() + "\n  " + state.commands().kubectl("logs", name));
+    }
+
+    static Step untilStopped(TakeoverState state, Side side, Node node) {
+        Optional<Pod> pod = state.pod(side, node).filter(Pod::isMarkedForDeletion);
+        return new Step.Wait(
+                "the pod " + node.on(side).pod() + " to stop",
+                pod.isPresent() ? (Metadata.finalizers(pod.get()) + " " + state.warning(pod)).strip() : whyNotScaled(state, side, node));
+    }
+
+    private static String whyNotScaled(TakeoverState state, Side side, Node node) {
+        return side == Side.NEW && !state.stalled().isEmpty() ? state.stalled() : state.warning(state.statefulSet(side, node));
+    }
+
+    /** Only the events say why a volume is not mounted, or why a probe fails. */
+    private static String error(TakeoverState state, Pod pod) {
+        Optional<String> unscheduled = Pods.condition(pod, "PodScheduled").map(PodCondition::getMessage);
+        if (unscheduled.isPresent()) {
+            return unscheduled.get();
+        }
+        for (ContainerStatus container : Pods.containers(pod)) {
+            Optional<ContainerStateWaiting> waiting = waiting(container);
+            if (waiting.isPresent() && waiting.get().getMessage() != null) {
+                return waiting.get().getReason() + ", " + waiting.get().getMessage();
+            }
+        }
+        String warning = state.warning(Optional.of(pod));
+        if (!warning.isEmpty()) {
+            return warning;
+        }
+        return Pods.containers(pod).stream()
+                .flatMap(container -> waiting(container).map(ContainerStateWaiting::getReason).stream())
+                .findFirst()
+                .orElse("");
     }
 
     private static Optional<ContainerStateWaiting> waiting(ContainerStatus container) {

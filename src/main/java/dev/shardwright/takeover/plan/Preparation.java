@@ -24,25 +24,19 @@ public final class Preparation {
         ElasticCluster cluster = state.cluster().get();
         // The operator publishes it only for a cluster that trusts others, as in a rolling takeover.
         boolean hasAuthority = !PemBlocks.of(OldNodes.published(state).orElse("")).isEmpty();
-        boolean prepared = Metadata.isObserved(cluster) && stalled(state).isEmpty() && (record.fullStop() || hasAuthority);
+        boolean prepared = Metadata.isObserved(cluster) && state.stalled().isEmpty() && (record.fullStop() || hasAuthority);
         if (!begun && !prepared) {
-            return Optional.of(new Step.Wait("the operator to prepare " + Metadata.title(cluster)
-                    + (stalled(state).isEmpty()
-                            ? ". If this lasts, check that it runs and watches this namespace"
-                            : stalled(state))));
+            return Optional.of(waitForOperator(state, "prepare " + Metadata.title(cluster)));
         }
         return OldNodes.trust(state)
                 .or(() -> OldNodes.seeds(state, true))
                 .or(() -> begun ? Optional.empty() : OldNodes.awaitTrust(state));
     }
 
-    static String stalled(TakeoverState state) {
-        return state.cluster().map(ElasticCluster::getStatus).stream()
-                .flatMap(status -> status.conditions().stream())
-                .filter(condition -> condition.getType().equals("Stalled") && condition.getStatus().equals("True"))
-                .map(stalled -> ": " + stalled.getMessage())
-                .findFirst()
-                .orElse("");
+    static Step waitForOperator(TakeoverState state, String what) {
+        return new Step.Wait(
+                "the operator to " + what,
+                state.stalled().isEmpty() ? "if this lasts, check that it runs and watches this namespace" : state.stalled());
     }
 
     static boolean isOurs(ElasticCluster cluster, TakeoverRecord record) {

@@ -30,8 +30,26 @@ public sealed interface Step {
 
     record RemoveDesiredNodes(String text) implements Step {}
 
-    /** Waits for something that ends by itself. */
-    record Wait(String text) implements Step {}
+    /**
+     * Waits for something that ends by itself.
+     *
+     * @param error what the wait gets instead; empty if nothing is known. A change of it does not count as progress.
+     */
+    record Wait(String text, String error) implements Step {
+        public Wait(String text) {
+            this(text, "");
+        }
+
+        @Override
+        public String line() {
+            return "Waiting for " + text + (error.isEmpty() ? "" : ": " + error);
+        }
+    }
+
+    /** Returns the line that the user sees. */
+    default String line() {
+        return text();
+    }
 
     /** Stops at something that only a person can end. */
     record Blocked(String text) implements Step {}

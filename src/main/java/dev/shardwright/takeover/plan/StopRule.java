@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.plan;
 
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.takeover.objects.Pods;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Whether nodes may stop now. Each method returns why not. Without an answer of the cluster, no running node stops. */
@@ -76,8 +78,12 @@ final class StopRule {
     }
 
     static Step waitForHealth(ClusterFacts facts, ClusterHealth.Status wanted) {
-        long missing = facts.shards().stream().filter(copy -> !copy.isActive()).count();
-        return new Step.Wait("the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing
-                + " shard copies have not started");
+        List<String> missing = facts.shards().stream()
+                .filter(copy -> !copy.isActive())
+                .map(ShardCopy::index)
+                .toList();
+        return new Step.Wait(
+                "the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing.size() + " shard copies have not started",
+                "they are of " + ShortList.of(new TreeSet<>(missing)) + ". GET _cluster/allocation/explain says why");
     }
 }

@@ -26,7 +26,7 @@ public final class TakeoverPlan {
                                 "All nodes have moved" + (state.to() == Side.OLD ? " back" : "")
                                         + ". From here on, the direction cannot change"));
             case CLEANING_UP -> Cleanup.next(state);
-            case FINISHED -> new Step.Finished(Outline.afterwards(state.record()));
+            case FINISHED -> new Step.Finished(Outline.afterwards(state.record(), state.commands()));
         };
     }
 

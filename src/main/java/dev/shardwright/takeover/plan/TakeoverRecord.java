@@ -103,6 +103,10 @@ public record TakeoverRecord(
         return Kind.CLUSTER.read(resource);
     }
 
+    public List<String> volumes() {
+        return nodes.stream().filter(Node::keepsVolume).map(Node::volume).toList();
+    }
+
     public List<Node> nodesOf(String pool) {
         return nodes.stream().filter(node -> node.pool().equals(pool)).toList();
     }

@@ -11,6 +11,8 @@ import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.takeover.source.NodeSet;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -24,12 +26,14 @@ import java.util.function.Function;
  *
  * @param reply the answer of Elasticsearch, which was asked after Kubernetes
  * @param serialsOf asks a pod for the serial numbers of its certificates
+ * @param warningOf asks Kubernetes for the last warning among the events of an object
  */
 public record TakeoverState(
         TakeoverRecord record,
         Namespace namespace,
         Reply<ClusterFacts> reply,
         Function<String, Reply<List<String>>> serialsOf,
+        Function<HasMetadata, Optional<String>> warningOf,
         CommandLines commands) {
 
     Side to() {
@@ -46,10 +50,23 @@ public record TakeoverState(
     }
 
     Step.Wait waitForAnswer() {
-        return new Step.Wait("an answer of the cluster " + record.clusterUuid() + ": "
-                + (reply instanceof Reply.Failure<ClusterFacts> failure
-                        ? failure.message()
-                        : "another cluster answers"));
+        return new Step.Wait("an answer of the cluster " + record.clusterUuid(),
+                reply instanceof Reply.Failure<ClusterFacts> failure ? failure.message() : "another cluster answers");
+    }
+
+    /** Returns the last warning about an object, or an empty text. */
+    String warning(Optional<? extends HasMetadata> object) {
+        return object.flatMap(warningOf).map(text -> "the last warning is: " + text).orElse("");
+    }
+
+    /** Returns why the operator is stalled, or an empty text. */
+    String stalled() {
+        return cluster().map(ElasticCluster::getStatus).stream()
+                .flatMap(status -> status.conditions().stream())
+                .filter(condition -> condition.getType().equals("Stalled") && condition.getStatus().equals("True"))
+                .map(Condition::getMessage)
+                .findFirst()
+                .orElse("");
     }
 
     Optional<ElasticCluster> cluster() {
@@ -131,13 +148,7 @@ public record TakeoverState(
         return to() == Side.NEW ? record.nodes() : record.nodes().reversed();
     }
 
-    /** Returns the old StatefulSets that still exist. */
-    public List<NodeSet> oldSets() {
-        return record.nodes().stream()
-                .map(node -> node.before().statefulSet())
-                .distinct()
-                .flatMap(name ->
-                        namespace.get(Kind.STATEFUL_SET, name).flatMap(set -> NodeSet.of(set, namespace)).stream())
-                .toList();
+    List<NodeSet> oldSets() {
+        return OldObjects.sets(record, namespace);
     }
 }

@@ -68,7 +68,7 @@ final class VolumeSteps {
     /** There is no step if the node can start at the destination. */
     static Optional<Step> move(TakeoverState state, Node node) {
         if (!state.isStopped(state.from(), node)) {
-            return Optional.of(new Step.Wait("the pod " + node.on(state.from()).pod() + " to stop"));
+            return Optional.of(PodWaits.untilStopped(state, state.from(), node));
         }
         String name = node.on(state.to()).claim();
         Optional<PersistentVolumeClaim> claim = state.claim(state.to(), node);
@@ -100,7 +100,7 @@ final class VolumeSteps {
         }
         return phase.equals("Bound") && !Volumes.claimUid(volume).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Step.Wait("the claim " + name + " to be bound"));
+                : Optional.of(new Step.Wait("the claim " + name + " to be bound", state.warning(claim)));
     }
 
     /**

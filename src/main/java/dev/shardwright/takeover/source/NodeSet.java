@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,20 +41,31 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
         if (Metadata.labels(set).containsKey(Labels.CLUSTER)) {
             return Optional.empty();
         }
-        boolean eck = isOfEck(set);
         for (Container container : set.getSpec().getTemplate().getSpec().getContainers()) {
-            List<String> variables = container.getEnv().stream().map(EnvVar::getName).toList();
-            if (eck && container.getName().equals("elasticsearch")) {
-                return Optional.of(new NodeSet(SourceKind.ECK, set, container, namespace));
-            } else if (!eck && variables.contains("ELASTICSEARCH_CLUSTER_HOSTS")) {
-                return Optional.of(new NodeSet(SourceKind.BITNAMI, set, container, namespace));
-            } else if (!eck
-                    && variables.contains("node.name")
-                    && Metadata.annotations(set).containsKey("esMajorVersion")) {
-                return Optional.of(new NodeSet(SourceKind.ELASTIC_CHART, set, container, namespace));
+            Optional<SourceKind> kind = kindOf(set, container);
+            if (kind.isPresent()) {
+                return Optional.of(new NodeSet(kind.get(), set, container, namespace));
             }
         }
         return Optional.empty();
+    }
+
+    /** It uses the marks that convert uses, but takes no StatefulSet for Elastic's chart that only resembles it. */
+    private static Optional<SourceKind> kindOf(StatefulSet set, Container container) {
+        boolean hasUsualName = container.getName().equals(Names.CONTAINER);
+        if (isOfEck(set)) {
+            return hasUsualName ? Optional.of(SourceKind.ECK) : Optional.empty();
+        }
+        List<String> variables = container.getEnv().stream().map(EnvVar::getName).toList();
+        // A release with one node has no list of hosts.
+        if (variables.contains("ELASTICSEARCH_CLUSTER_HOSTS")
+                || (hasUsualName && variables.contains("ELASTICSEARCH_CLUSTER_NAME"))
+                || (hasUsualName && variables.contains("ELASTICSEARCH_IS_DEDICATED_NODE"))) {
+            return Optional.of(SourceKind.BITNAMI);
+        }
+        boolean marked = Metadata.annotations(set).containsKey("esMajorVersion")
+                || Metadata.labels(set).getOrDefault("chart", "").startsWith("elasticsearch");
+        return marked && variables.contains("node.name") ? Optional.of(SourceKind.ELASTIC_CHART) : Optional.empty();
     }
 
     public static boolean isOfEck(HasMetadata object) {
@@ -96,9 +108,7 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
     }
 
     public Optional<VolumeMount> dataMount() {
-        String path = kind == SourceKind.BITNAMI
-                ? "/bitnami/elasticsearch/data"
-                : setting("path.data").orElse(HOME + "/data");
+        String path = setting("path.data").orElse(kind == SourceKind.BITNAMI ? "/bitnami/elasticsearch/data" : HOME + "/data");
         return container.getVolumeMounts().stream()
                 .filter(mount -> mount.getMountPath().equals(path))
                 .findFirst();
@@ -123,27 +133,25 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
     }
 
     public int httpPort() {
-        return port("http.port", "ELASTICSEARCH_HTTP_PORT_NUMBER", Names.HTTP_PORT);
+        return port("http.port",  Names.HTTP_PORT);
     }
 
     public int transportPort() {
-        return port("transport.port", "ELASTICSEARCH_TRANSPORT_PORT_NUMBER", Names.TRANSPORT_PORT);
+        return port("transport.port",  Names.TRANSPORT_PORT);
     }
 
-    private int port(String setting, String variable, int usual) {
+    private int port(String setting, int usual) {
         return setting(setting)
-                .or(() -> variable(variable))
                 .filter(text -> text.matches("[0-9]{1,5}"))
                 .map(Integer::valueOf)
                 .orElse(usual);
     }
 
-    /** Of several definitions of a variable, Kubernetes uses the last. */
     public Optional<String> variable(String name) {
-        for (EnvVar variable : container.getEnv().reversed()) {
-            if (variable.getName().equals(name)) {
-                return value(variable);
-            }
+        Optional<EnvVar> defined = definition(name);
+        if (defined.isPresent()) {
+            Optional<DataKey> key = key(defined.get());
+            return key.isPresent() ? key.get().text(namespace) : Optional.ofNullable(defined.get().getValue());
         }
         return container.getEnvFrom().reversed().stream()
                 .flatMap(source -> key(source, name).stream())
@@ -151,16 +159,33 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
                 .findFirst();
     }
 
-    private Optional<String> value(EnvVar variable) {
+    /** Returns a variable, or the file that the variable with the suffix _FILE names. */
+    Optional<String> variableOrFile(String name) {
+        return variable(name).or(() -> variable(name + "_FILE").flatMap(this::file).flatMap(key -> key.text(namespace)));
+    }
+
+    /** Returns the key from which a variable gets its value when a pod starts. */
+    public Optional<DataKey> keyOf(String variable) {
+        return definition(variable).flatMap(NodeSet::key);
+    }
+
+    /** Of several definitions of a variable, Kubernetes uses the last. */
+    private Optional<EnvVar> definition(String name) {
+        return container.getEnv().reversed().stream()
+                .filter(variable -> variable.getName().equals(name))
+                .findFirst();
+    }
+
+    private static Optional<DataKey> key(EnvVar variable) {
         if (variable.getValueFrom() == null) {
-            return Optional.ofNullable(variable.getValue());
+            return Optional.empty();
         }
         SecretKeySelector secret = variable.getValueFrom().getSecretKeyRef();
         if (secret != null) {
-            return DataKey.ofSecret(secret.getName(), secret.getKey()).text(namespace);
+            return Optional.of(DataKey.ofSecret(secret.getName(), secret.getKey()));
         }
         ConfigMapKeySelector map = variable.getValueFrom().getConfigMapKeyRef();
-        return map == null ? Optional.empty() : DataKey.ofConfigMap(map.getName(), map.getKey()).text(namespace);
+        return map == null ? Optional.empty() : Optional.of(DataKey.ofConfigMap(map.getName(), map.getKey()));
     }
 
     private static Optional<DataKey> key(EnvFromSource source, String variable) {
@@ -174,14 +199,20 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
                 : DataKey.ofConfigMap(source.getConfigMapRef().getName(), key));
     }
 
-    /** Returns a setting from a variable of its name, or from elasticsearch.yml. The entries of a list have commas between them. */
+    /** Returns a setting as the image derives it from variables and files. Commas separate the entries of a list. */
     public Optional<String> setting(String name) {
+        if (kind == SourceKind.BITNAMI) {
+            return new BitnamiSettings(this).find(name);
+        }
         Optional<DataKey> yml = kind == SourceKind.ECK
                 ? Optional.of(DataKey.ofSecret(name() + "-es-config", "elasticsearch.yml"))
                 : file("elasticsearch.yml");
-        return variable(name).or(() -> yml.flatMap(key -> key.text(namespace))
-                .flatMap(Json::readYaml)
-                .flatMap(all -> find(all, name)));
+        String inCapitals = "ES_SETTING_" + name.replace("_", "__").replace('.', '_').toUpperCase(Locale.ROOT);
+        return variable(name).or(() -> variable(inCapitals)).or(() -> settingIn(yml, name));
+    }
+
+    Optional<String> settingIn(Optional<DataKey> yml, String name) {
+        return yml.flatMap(key -> key.text(namespace)).flatMap(Json::readYaml).flatMap(all -> find(all, name));
     }
 
     private static Optional<String> find(JsonNode map, String name) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param name the name of ECK's resource, or the cluster name of a chart
  */
 public record Source(SourceKind kind, String name, List<NodeSet> sets) {
-    private static final String ECK_CLUSTER = "elasticsearch.k8s.elastic.co/cluster-name";
+    public static final String ECK_CLUSTER = "elasticsearch.k8s.elastic.co/cluster-name";
 
     /** Returns the clusters in a namespace that have nodes. */
     public static List<Source> in(Namespace namespace) {

@@ -1,0 +1,66 @@
+package dev.shardwright.takeover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.command.CommandRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Gives the commands in the output of a takeover to a shell, as a user does. */
+final class Pasted {
+    /** In place of the two programs, functions print the words that these would get. */
+    private static final String PROGRAMS = """
+            show() { for word in "$@"; do printf '%s\\037' "$word"; done >&2; echo >&2; }
+            kubectl() { show kubectl "$@"; }
+            java() { show java "$@"; }
+            """;
+
+    private Pasted() {}
+
+    /** Returns the indented lines. */
+    static List<String> commands(String output) {
+        return output.lines().filter(line -> line.startsWith("  ")).map(String::strip).distinct().toList();
+    }
+
+    /** Checks that each command has a line of its own, has no placeholder, and passes these options on. */
+    static void assertAllWork(String output, List<String> connection) {
+        assertThat(output.lines().filter(line -> !line.startsWith("  ")))
+                .noneMatch(line -> line.contains("kubectl -") || line.contains("takeover -n"));
+        for (String command : commands(output)) {
+            assertThat(shell(PROGRAMS + command, Map.of()).lines()).as(command).isNotEmpty().allSatisfy(call -> {
+                List<String> words = List.of(call.substring(0, call.length() - 1).split("\037", -1));
+                assertThat(words).containsSequence(connection).noneMatch(word -> word.matches("[A-Z]+|.*=[A-Z]+"));
+                if (words.getFirst().equals("java")) {
+                    assertParses(words.subList(words.indexOf("takeover"), words.size()));
+                }
+            });
+        }
+    }
+
+    private static void assertParses(List<String> arguments) {
+        // With --help, the command would not report unknown options. So a namespace that is not valid ends it.
+        List<String> invalid = new ArrayList<>(arguments);
+        invalid.set(invalid.indexOf("-n") + 1, "a/b");
+        assertThat(CommandRun.of(invalid.toArray(String[]::new)).errors()).contains("is not the name of a namespace");
+    }
+
+    /** Runs a script that must succeed, and returns what it has printed. */
+    static String shell(String script, Map<String, String> environment) {
+        try {
+            ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
+            builder.environment().putAll(environment);
+            Process process = builder.start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as(script + ": " + output).isZero();
+            return output;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
