@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -47,6 +48,7 @@ public final class Kind<T extends HasMetadata> {
     public static final Kind<PersistentVolume> VOLUME = typed(PersistentVolume.class);
     public static final Kind<PodDisruptionBudget> BUDGET = typed(PodDisruptionBudget.class);
     public static final Kind<Deployment> DEPLOYMENT = typed(Deployment.class);
+    public static final Kind<ReplicaSet> REPLICA_SET = typed(ReplicaSet.class);
     public static final Kind<DaemonSet> DAEMON_SET = typed(DaemonSet.class);
     public static final Kind<Job> JOB = typed(Job.class);
     public static final Kind<CronJob> CRON_JOB = typed(CronJob.class);
@@ -98,7 +100,7 @@ public final class Kind<T extends HasMetadata> {
 
     /** Only the checks before and after the move read these kinds. The user may lack the right: see {@link Namespace}. */
     public static final List<Kind<?>> SURROUNDINGS = Stream.of(
-                    List.of(BUDGET, DEPLOYMENT, DAEMON_SET, JOB, CRON_JOB, INGRESS, ECK_AUTOSCALER, ECK_POLICY),
+                    List.of(BUDGET, DEPLOYMENT, REPLICA_SET, DAEMON_SET, JOB, CRON_JOB, INGRESS, ECK_AUTOSCALER, ECK_POLICY),
                     OWN_CLIENTS,
                     ECK_CLIENTS)
             .<Kind<?>>flatMap(List::stream)

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -16,10 +18,11 @@ import java.util.TreeSet;
 public final class References {
     private References() {}
 
-    /** Returns their titles, such as "Secret logs". A pod or a job that has ended needs nothing. */
+    /** Returns their titles, such as "Secret logs". What has ended or is an old revision needs nothing. */
     public static Set<String> of(HasMetadata object) {
         Set<String> found = new TreeSet<>();
         boolean ended = (object instanceof Pod pod && Pods.hasEnded(pod))
+                || (object instanceof ReplicaSet set && Objects.equals(set.getSpec().getReplicas(), 0))
                 || (object instanceof Job job && job.getStatus() != null && job.getStatus().getCompletionTime() != null);
         if (!ended && !(object instanceof Secret || object instanceof ConfigMap)) {
             ObjectNode document = (ObjectNode) Json.of(object);
