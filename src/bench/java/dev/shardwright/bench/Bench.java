@@ -21,6 +21,7 @@ final class Bench {
             "content",
             "watching",
             "takeover",
+            "preview",
             "mass-50",
             "mass-100",
             "mass-200",
@@ -79,6 +80,7 @@ final class Bench {
             case "content" -> new ContentSection();
             case "one" -> new OneSection();
             case "passes" -> new PassesSection();
+            case "preview" -> new PreviewSection();
             case "shards" -> new ShardsSection();
             case "start" -> new StartSection();
             case "watching" -> new WatchingSection();

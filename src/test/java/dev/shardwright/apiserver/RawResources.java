@@ -73,6 +73,16 @@ final class RawResources {
                 .patch("application/apply-patch+yaml", json(kind, name, spec)));
     }
 
+    /** Replaces the spec of a resource in a dry run. */
+    Answer tryToReplace(String kind, String name, JsonNode spec) {
+        return send(http.newHttpRequestBuilder()
+                        .uri(url + plural(kind) + "/" + name + "?dryRun=All")
+                        .patch(
+                                "application/json-patch+json",
+                                "[{\"op\":\"replace\",\"path\":\"/spec\",\"value\":" + text(spec) + "}]"))
+                .join();
+    }
+
     /**
      * Deletes all objects of a kind that match the label selector with one request. The client would send one request
      * for each object.
