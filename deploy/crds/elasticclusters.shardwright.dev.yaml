@@ -1356,6 +1356,27 @@ spec:
                   description: "Health that Elasticsearch reports: green, yellow or\
                     \ red. unknown if it does not answer."
                   type: string
+                lastRestart:
+                  description: "The last change of the spec that has restarted nodes,\
+                    \ and its fields."
+                  properties:
+                    fields:
+                      description: "The changed fields, for example spec.nodePools[data].heap:\
+                        \ 4Gi -> 8Gi. At most 20. Values that can be secrets are left\
+                        \ out. Empty if the earlier values were not stored."
+                      items:
+                        type: string
+                      type: array
+                    revisions:
+                      description: The names of the ControllerRevisions that the restarted
+                        nodes get.
+                      items:
+                        type: string
+                      type: array
+                    startedAt:
+                      description: When the first node was about to stop.
+                      type: string
+                  type: object
                 nodes:
                   description: "Ready nodes in the cluster / desired nodes, for example\
                     \ 5/5."

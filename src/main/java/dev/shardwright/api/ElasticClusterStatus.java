@@ -53,7 +53,10 @@ public record ElasticClusterStatus(
                 "Ready: all nodes are in the cluster, and its health is green or yellow. Bootstrapped: the cluster"
                         + " has formed. Reconciling: changes are in progress. Stalled: you need to do something;"
                         + " the message says what.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        @JsonPropertyDescription("The last change of the spec that has restarted nodes, and its fields.")
+        RestartStatus lastRestart)
         implements HasConditions {
 
     public ElasticClusterStatus {

@@ -56,6 +56,9 @@ public final class Labels {
      */
     public static final String REVISION_OF = Names.GROUP + "/revision-of";
 
+    /** Annotation on ControllerRevisions: the values of the spec from which the pod template was created, as JSON. */
+    public static final String INPUTS = Names.GROUP + "/inputs";
+
     /**
      * On a trial pod: the name of the ElasticCluster. It does not have the label {@link #CLUSTER}, because Services and
      * PodDisruptionBudgets select nodes by it.

@@ -288,7 +288,8 @@ class OwnedSettingsTest extends OperatorTest {
                     List.of(new NodePlanStatus(cluster + "-data-0", null, "Member", null, null)), List.of(),
                     s.autoscaling(),
                     s.certificates(),
-                    s.conditions()));
+                    s.conditions(),
+                    null));
             return c;
         });
     }

@@ -142,7 +142,8 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of()));
+                List.of(),
+                null));
         return cluster;
     }
 
@@ -164,7 +165,8 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of()));
+                List.of(),
+                null));
         return cluster;
     }
 
@@ -183,7 +185,8 @@ public final class Fixtures {
                 s.trials(),
                 sizes,
                 s.certificates(),
-                s.conditions()));
+                s.conditions(),
+                null));
         return cluster;
     }
 

@@ -1,14 +1,17 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.History;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Parses shard locations: one line per shard, the primary first, such as {@code "logs/0: es-data-0 es-data-1"}. A copy
- * is a node name, {@code a>b} (relocating from a to b), {@code ~a} (recovering on a), or {@code -} (unassigned).
+ * is a node name, {@code a>b} (relocating from a to b), {@code ~a} (recovering on a), {@code -} (unassigned),
+ * {@code !a} (unassigned after it has failed on a), or {@code <a} (unassigned since a had it).
  */
 public final class Shards {
     /** The size of each shard copy in bytes. */
@@ -30,9 +33,12 @@ public final class Shards {
 
     private static ShardCopy copy(String index, int shard, boolean primary, String place) {
         Optional<Long> size = Optional.of(SIZE);
-        if (place.equals("-")) {
+        if (place.matches("-|[!<].+")) {
+            History history = new History(
+                    place.startsWith("!") ? Set.of(place.substring(1)) : Set.of(),
+                    place.startsWith("<") ? Optional.of(place.substring(1)) : Optional.empty());
             return new ShardCopy(
-                    index, shard, primary, State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty());
+                    index, shard, primary, State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty(), history);
         }
         if (place.startsWith("~")) {
             Optional<String> node = Optional.of(place.substring(1));

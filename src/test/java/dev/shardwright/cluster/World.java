@@ -12,6 +12,7 @@ import dev.shardwright.cluster.observation.Observation.CreationFailure;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
 import dev.shardwright.cluster.resources.ConfigMaps;
+import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
@@ -138,7 +139,7 @@ public final class World {
                 .build();
         change.accept(set);
         statefulSets.add(set);
-        revisions.add(revision.asRecord(source, pool.name()));
+        revisions.add(revision.asRecord(source, PodInputs.of(source, pool, OptionalInt.empty())));
         return this;
     }
 

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,19 @@ class HttpQueriesTest extends OneServerTest {
         assertThat(server.requests()).hasSize(2);
         assertThat(server.requests().getFirst())
                 .startsWith("GET /_cluster/state/version,master_node,nodes,blocks,routing_table?master_timeout=3s")
-                .contains(",routing_table.indices.*.shards.*.relocating_node Host");
+                .contains(",routing_table.indices.*.shards.*.unassigned_info.last_node Host")
+                .doesNotContain("details");
         assertThat(server.requests().getLast()).startsWith("GET /_cluster/state/metadata/no%23index?");
+    }
+
+    @Test
+    void anUnassignedCopyNamesTheMembersOnWhichItWas() {
+        String failed = DetailAnswers.STATE.replaceFirst(
+                "\"unassigned_info\":\\s*\\{",
+                "$0\"failed_nodes\":[\"vcePIDiyS0u\",\"gone\"],\"last_node\":\"vcePIDiyS0u\",");
+
+        assertThat(answer(failed, HttpElasticsearch::state).shards().getLast().history())
+                .isEqualTo(new ShardCopy.History(Set.of("a1"), Optional.of("a1")));
     }
 
     @Test

@@ -105,7 +105,8 @@ class ScriptedStoriesTest {
                         List.of(), List.of(),
                         s.autoscaling(),
                         s.certificates(),
-                        s.conditions())));
+                        s.conditions(),
+                        null)));
         return copy;
     }
 

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.actions.ClusterObjects.OwnerSpec;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.PoolTarget;
 import dev.shardwright.cluster.resources.ConfigMaps;
+import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.cluster.resources.TakeoverStatefulSet;
@@ -57,7 +58,7 @@ final class PoolObjects {
                     origin.namespace(),
                     name,
                     new Inputs(origin, name, seen.secureSettings(), false),
-                    () -> revision(pool).asRecord(cluster, pool.name()));
+                    () -> revision(pool).asRecord(cluster, PodInputs.of(cluster, pool, seen.secureSettings())));
         });
     }
 

@@ -13,6 +13,7 @@ public final class ShardTable {
 
     private final List<ShardCopy> all;
     private final Map<String, List<ShardCopy>> byNode = new HashMap<>();
+    private final Map<String, List<ShardCopy>> missingByNode = new HashMap<>();
     private final Map<String, Index> byIndex = new HashMap<>();
     private final List<ShardCopy> notStarted;
     private final List<ShardCopy> lostPrimaries;
@@ -40,6 +41,11 @@ public final class ShardTable {
         }
         this.notStarted =
                 all.stream().filter(c -> c.state() != ShardCopy.State.STARTED).toList();
+        for (ShardCopy copy : notStarted) {
+            copy.history().nodes().forEach(node -> missingByNode
+                    .computeIfAbsent(node, n -> new ArrayList<>())
+                    .add(copy));
+        }
         this.lostPrimaries =
                 notStarted.stream().filter(c -> c.primary() && !c.isActive()).toList();
         this.assigned =
@@ -88,6 +94,11 @@ public final class ShardTable {
     /** Copies on a node, or moving to it. */
     public List<ShardCopy> on(String node) {
         return byNode.getOrDefault(node, List.of());
+    }
+
+    /** Unassigned copies that have failed on a node, or that were there last. */
+    public List<ShardCopy> missingFrom(String node) {
+        return missingByNode.getOrDefault(node, List.of());
     }
 
     @SuppressWarnings("ReferenceEquality") // Two unassigned replicas of a shard are equal, and are two.

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked at once about a missing
- * primary shard, about another copy after it has waited for a minute, and then once a minute. Not thread-safe.
+ * primary shard or a failed copy, about another copy after it has waited for a minute, and then once a minute. Not thread-safe.
  */
 final class WaitingShard {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -33,7 +33,8 @@ final class WaitingShard {
             waiting = copy;
             explanation = Optional.empty();
             boolean isMissing =
-                    copy.filter(c -> c.primary() && c.node().isEmpty()).isPresent();
+                    copy.filter(c -> (c.primary() && c.node().isEmpty()) || hasFailed(c))
+                            .isPresent();
             due = isMissing ? details.at() : details.at().plus(INTERVAL);
         }
         if (copy.isPresent() && !details.at().isBefore(due)) {
@@ -62,6 +63,7 @@ final class WaitingShard {
         List<ShardCopy> unassigned = details.table().notStarted().stream()
                 .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
                 .toList();
+        Comparator<ShardCopy> failedFirst = Comparator.comparing(copy -> !hasFailed(copy));
         Comparator<ShardCopy> placeableFirst = Comparator.comparing(
                 copy -> Optional.ofNullable(details.indices().get(copy.index()))
                         .filter(index -> index.replicas() >= dataNodes)
@@ -71,7 +73,7 @@ final class WaitingShard {
                 .findFirst()
                 .or(() -> leaving.stream().findFirst().filter(first -> leaving.stream()
                         .noneMatch(ShardCopy::isMoving)))
-                .or(() -> unassigned.stream().filter(copy -> dataNodes > 1).min(placeableFirst))
+                .or(() -> unassigned.stream().filter(copy -> dataNodes > 1).min(failedFirst.thenComparing(placeableFirst)))
                 .map(copy -> new ShardCopy(
                         copy.index(),
                         copy.shard(),
@@ -79,6 +81,11 @@ final class WaitingShard {
                         copy.state(),
                         copy.node(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        copy.history()));
+    }
+
+    private static boolean hasFailed(ShardCopy copy) {
+        return !copy.history().failedOn().isEmpty();
     }
 }

@@ -26,6 +26,9 @@ final class HealthRule {
     private HealthRule() {}
 
     static Optional<String> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
+        if (DamageRule.isRepairedByRestart(node, s)) {
+            return ReplicaReturnRule.obstacle(node, s.nodes(), s.details()).or(() -> recovering(s));
+        }
         return s.once(PRIMARIES)
                 .or(() -> ReplicaReturnRule.obstacle(node, s.nodes(), s.details()))
                 .or(() -> s.once(REPLICAS));
@@ -37,20 +40,27 @@ final class HealthRule {
                 .toList();
         if (!lost.isEmpty()) {
             return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.describe(lost)
-                    + cause(lost, s) + ". To restart nodes anyway, set update.ignoreRules:"
+                    + cause(lost, s) + harm(s) + ". To restart nodes anyway, set update.ignoreRules:"
                     + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
         }
         return Optional.empty();
     }
 
+    private static Optional<String> recovering(PlanContext s) {
+        List<ShardCopy> copies = s.shards().notStarted().stream()
+                .filter(c -> c.state() == State.INITIALIZING)
+                .toList();
+        return copies.isEmpty()
+                ? Optional.empty()
+                : Optional.of("waits for " + RemovalRules.describe(copies) + " to recover");
+    }
+
     private static Optional<String> missingReplicas(PlanContext s) {
-        List<ShardCopy> shards = s.shards().notStarted();
-        List<ShardCopy> recovering =
-                shards.stream().filter(c -> c.state() == State.INITIALIZING).toList();
-        if (!recovering.isEmpty()) {
-            return Optional.of("waits for " + RemovalRules.describe(recovering) + " to recover");
+        Optional<String> recovering = recovering(s);
+        if (recovering.isPresent()) {
+            return recovering;
         }
-        List<ShardCopy> waiting = shards.stream()
+        List<ShardCopy> waiting = s.shards().notStarted().stream()
                 .filter(c -> c.state() == State.UNASSIGNED && someNodeCouldTake(c, s) && awarenessAllowsAnother(c, s))
                 .toList();
         if (!waiting.isEmpty()) {
@@ -91,8 +101,12 @@ final class HealthRule {
         boolean isAway = s.nodes().stream().anyMatch(node -> node.holdsShards() && !node.isUp());
         return isAway
                 ? ""
-                : explanation(s)
+                : explanation(s) + harm(s)
                         + ". If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]";
+    }
+
+    private static String harm(PlanContext s) {
+        return DamageRule.ofCurrentSpec(s).map(text -> ". " + text).orElse("");
     }
 
     private static String explanation(PlanContext s) {

@@ -8,7 +8,11 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.resources.ChangedField;
+import dev.shardwright.cluster.resources.PodChanges;
+import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.RestartRequest;
+import dev.shardwright.cluster.resources.StoredInputs;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
@@ -20,6 +24,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +46,7 @@ final class NodeInventory {
     private final Map<String, String> revisions;
     private final Optional<Map<String, ElasticsearchFacts.Node>> members;
     private final boolean hasFreshFacts;
+    private final Map<List<String>, List<ChangedField>> changes = new HashMap<>(); // by pool and revision
 
     private NodeInventory(ElasticCluster cluster, Observation seen, Map<String, String> revisions, Instant now) {
         this.cluster = cluster;
@@ -117,6 +123,7 @@ final class NodeInventory {
                 ordinal,
                 intent,
                 restart.filter(r -> intent == Intent.Restart),
+                intent == Intent.Restart ? changes(spec.orElseThrow(), pod.orElseThrow()) : List.of(),
                 roles,
                 condition,
                 pod,
@@ -155,6 +162,15 @@ final class NodeInventory {
             return Optional.of(RestartReason.SecureSettings);
         }
         return claim.filter(c -> VolumeResize.isDue(pod, c, now)).map(c -> RestartReason.VolumeResize);
+    }
+
+    private List<ChangedField> changes(NodePool pool, Pod pod) {
+        String digest = Observation.revisionOf(pod);
+        return changes.computeIfAbsent(
+                List.of(pool.name(), digest),
+                key -> StoredInputs.find(seen.revisions(), cluster, pool.name(), digest)
+                        .map(before -> PodChanges.between(before, PodInputs.of(cluster, pool, seen.secureSettings())))
+                        .orElse(List.of()));
     }
 
     /** Kubernetes reports that the pod is ready. Only Elasticsearch reports that the node is a member. */

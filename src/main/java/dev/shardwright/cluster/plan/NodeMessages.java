@@ -10,6 +10,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PodWait;
 import dev.shardwright.cluster.observation.WaitingCause;
+import dev.shardwright.cluster.resources.ChangedField;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.ShortText;
@@ -19,6 +20,9 @@ import java.util.Optional;
 /** Additional texts for the message of a node. */
 final class NodeMessages {
     private static final int LONGEST_REASON = 100;
+
+    /** The status has a message for each node. */
+    private static final int LONGEST_CHANGES = 250;
 
     private NodeMessages() {}
 
@@ -79,8 +83,8 @@ final class NodeMessages {
     /** Why the node must change. This comes before what it waits for. */
     static String reason(NodeView node, PlanContext s) {
         return switch (node.intent()) {
-            case Restart -> node.restart().map(RestartReason::blockedMessage).orElse("") + otherImage(node, s) + "; ";
-            case Remove -> "it is no longer in the spec; ";
+            case Restart -> node.restart().map(RestartReason::blockedMessage).orElse("") + changes(node, s) + "; ";
+            case Remove -> join("it is no longer in the spec", RemovedPools.advice(node, s)) + "; ";
             default -> "";
         };
     }
@@ -88,7 +92,7 @@ final class NodeMessages {
     /** The step that is in progress for a node that no rule blocks. */
     static String step(NodeView node, PlanContext s) {
         return switch (node.intent()) {
-            case Restart -> node.restart().map(RestartReason::stepMessage).orElse("") + otherImage(node, s);
+            case Restart -> node.restart().map(RestartReason::stepMessage).orElse("") + changes(node, s);
             case Remove ->
                 s.takesOver() ? "is being stopped without a drain, and its volume is kept" : "is being removed";
             default -> "";
@@ -120,6 +124,12 @@ final class NodeMessages {
                         "This namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
                                 + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts")
                 : Advice.after(cause);
+    }
+
+    private static String changes(NodeView node, PlanContext s) {
+        return node.changes().isEmpty()
+                ? otherImage(node, s)
+                : " (" + ShortText.of(ChangedField.summary(node.changes()), LONGEST_CHANGES) + ")";
     }
 
     private static String otherImage(NodeView node, PlanContext s) {

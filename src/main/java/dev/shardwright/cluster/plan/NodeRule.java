@@ -63,7 +63,7 @@ public enum NodeRule {
     ColderTierOutdated(Set.of(Restart), RestartRules::colderTierOutdated),
     /** The StatefulSet must have the new pod template, so that a deleted pod is created from it. */
     StatefulSetOutdated(Set.of(Restart), RestartRules::statefulSetOutdated),
-    /** The cluster must be green, or yellow only because of replicas that no node can hold. */
+    /** The cluster must be green, or yellow only because of replicas that no node can hold. But see {@link DamageRule}. */
     ClusterNotHealthy(Set.of(Restart), HealthRule::clusterNotHealthy),
     /** Fewer than update.maxUnavailable nodes must be down. */
     MaxUnavailableReached(Set.of(Restart), RestartRules::maxUnavailableReached),

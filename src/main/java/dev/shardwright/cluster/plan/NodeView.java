@@ -5,12 +5,14 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.resources.ChangedField;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +24,7 @@ import java.util.Set;
  * @param ordinal its number in the pool
  * @param intent what must be done with it
  * @param restart why it must be restarted; empty for other intents
+ * @param changes the fields of the spec for which it must be restarted; empty if their earlier values were not stored
  * @param roles its Elasticsearch roles
  * @param condition the state of its pod; Member only if the last answer of Elasticsearch lists the node
  * @param claim its volume claim
@@ -38,6 +41,7 @@ public record NodeView(
         int ordinal,
         Intent intent,
         Optional<RestartReason> restart,
+        List<ChangedField> changes,
         Set<String> roles,
         NodeCondition condition,
         Optional<Pod> pod,
@@ -48,6 +52,11 @@ public record NodeView(
         boolean idle) {
     boolean is(Intent wanted) {
         return intent == wanted;
+    }
+
+    /** Whether it must be restarted because its pod was created from an earlier spec. */
+    public boolean restartsForSpec() {
+        return restart.equals(Optional.of(RestartReason.SpecChanged));
     }
 
     /**

@@ -68,7 +68,8 @@ public final class PoolSizes {
                 .sorted()
                 .forEach(pool -> {
                     int size = existing(pool, cluster, s.seen()).orElse(0);
-                    targets.add(target(pool, Optional.empty(), size - top(pool, size, s, removable), s));
+                    Optional<NodePool> repaired = RemovedPools.toRepair(pool, size, s);
+                    targets.add(target(pool, repaired, size - top(pool, size, s, removable), s));
                 });
         return List.copyOf(targets);
     }
@@ -91,7 +92,7 @@ public final class PoolSizes {
     }
 
     private static PoolTarget target(String name, Optional<NodePool> pool, int size, PlanContext s) {
-        Optional<String> revision = pool.map(p -> s.revisions().get(p.name()));
+        Optional<String> revision = pool.map(p -> s.revisions().containsKey(name) ? s.revisions().get(name) : RemovedPools.revision(p, s));
         return isHibernating(s)
                 ? new PoolTarget(name, pool, revision, 0, Optional.of(size))
                 : new PoolTarget(name, pool, revision, size, Optional.empty());

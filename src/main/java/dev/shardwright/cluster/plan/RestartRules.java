@@ -36,7 +36,7 @@ final class RestartRules {
     }
 
     static Optional<String> otherNodesOutdated(NodeView node, PlanContext s, PlannedChanges chosen) {
-        if (!node.isMasterEligible()) {
+        if (!node.isMasterEligible() || DamageRule.goesFirst(node, s)) {
             return Optional.empty();
         }
         Optional<NodeView> other =

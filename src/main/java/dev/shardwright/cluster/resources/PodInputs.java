@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.Kernel;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.PodUser;
@@ -45,6 +46,14 @@ public record PodInputs(
         Integer stopDelaySeconds,
         ClientAuthentication clientAuthentication) {
 
+    public PodInputs {
+        roles = roles == null ? List.of() : roles;
+        clusterConfig = clusterConfig == null ? Map.of() : clusterConfig;
+        config = config == null ? Map.of() : config;
+        podTemplate = podTemplate == null ? Map.of() : podTemplate;
+        plugins = plugins == null ? List.of() : plugins;
+    }
+
     /**
      * The settings for the pods of a pool.
      *
@@ -72,6 +81,19 @@ public record PodInputs(
                 spec.podUser() == PodUser.Image ? null : spec.podUser(),
                 spec.update().stopDelaySeconds(),
                 spec.http().tls().asksClients() ? spec.http().tls().clientAuthentication() : null);
+    }
+
+    /** The pool with these settings. It has no storage: its StatefulSet exists, and keeps its volume claim template. */
+    public NodePool asPool(int replicas) {
+        return NodePoolBuilder.builder()
+                .name(pool)
+                .replicas(replicas)
+                .roles(roles)
+                .resources(resources)
+                .heap(heap)
+                .config(config)
+                .podTemplate(podTemplate)
+                .build();
     }
 
     /** The name of the pool's revision: ten hexadecimal digits. */

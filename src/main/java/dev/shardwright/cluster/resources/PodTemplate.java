@@ -6,23 +6,19 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.PodUser;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
-import dev.shardwright.kubernetes.Quantities;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The pod template of a pool, without the podTemplate of the user. */
 public final class PodTemplate {
@@ -33,8 +29,6 @@ public final class PodTemplate {
     private static final long USER = 1000;
 
     private static final long GROUP = 0;
-    private static final Quantity SMALL_CPU = new Quantity("50m");
-    private static final Quantity SMALL_MEMORY_LIMIT = new Quantity("512Mi");
 
     private PodTemplate() {}
 
@@ -44,13 +38,13 @@ public final class PodTemplate {
         PodVolumes volumes = PodVolumes.of(cluster, pool, files.keySet(), secureSettings);
         List<Container> init = new ArrayList<>();
         MaxMapCount maxMapCount = cluster.getSpec().kernel().maxMapCount();
-        ResourceRequirements small = small(Heap.resources(pool));
+        ResourceRequirements resources = InitResources.of(Heap.resources(pool));
         if (maxMapCount.mode() == MaxMapCount.Mode.InitContainer) {
-            init.add(raiseMaxMapCount(image, maxMapCount.value(), small));
+            init.add(raiseMaxMapCount(image, maxMapCount.value(), resources));
         }
-        init.add(prepare(cluster, image, volumes, small));
+        init.add(prepare(cluster, image, volumes, resources));
         if (!cluster.getSpec().plugins().isEmpty()) {
-            init.add(installPlugins(cluster.getSpec().plugins(), image, volumes, small));
+            init.add(installPlugins(cluster.getSpec().plugins(), image, volumes, resources));
         }
         boolean fixedUser = cluster.getSpec().podUser() == PodUser.Image;
         return new PodTemplateSpecBuilder()
@@ -105,14 +99,14 @@ public final class PodTemplate {
         return labels;
     }
 
-    private static Container raiseMaxMapCount(String image, int value, ResourceRequirements small) {
+    private static Container raiseMaxMapCount(String image, int value, ResourceRequirements resources) {
         String script = "have=$(cat /proc/sys/vm/max_map_count); [ \"$have\" -ge " + value + " ] || echo " + value
                 + " > /proc/sys/vm/max_map_count";
         return new ContainerBuilder()
                 .withName(Names.MAX_MAP_COUNT_CONTAINER)
                 .withImage(image)
                 .withCommand("bash", "-c", script)
-                .withResources(small)
+                .withResources(resources)
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withNewSecurityContext()
                 .withPrivileged(true)
@@ -124,7 +118,7 @@ public final class PodTemplate {
     }
 
     private static Container prepare(
-            ElasticCluster cluster, String image, PodVolumes volumes, ResourceRequirements small) {
+            ElasticCluster cluster, String image, PodVolumes volumes, ResourceRequirements resources) {
         List<EnvVar> env = new ArrayList<>();
         env.add(field("NODE_NAME", "spec.nodeName"));
         MaxMapCount maxMapCount = cluster.getSpec().kernel().maxMapCount();
@@ -140,7 +134,7 @@ public final class PodTemplate {
                 .withImage(image)
                 .withCommand("bash", PodPaths.REVISION + "/prepare.sh")
                 .withEnv(env)
-                .withResources(small)
+                .withResources(resources)
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withSecurityContext(restrictedContext())
                 .withVolumeMounts(volumes.prepareMounts())
@@ -148,13 +142,13 @@ public final class PodTemplate {
     }
 
     private static Container installPlugins(
-            List<String> plugins, String image, PodVolumes volumes, ResourceRequirements small) {
+            List<String> plugins, String image, PodVolumes volumes, ResourceRequirements resources) {
         return new ContainerBuilder()
                 .withName(Names.PLUGINS_CONTAINER)
                 .withImage(image)
                 .withCommand("bash", PodPaths.REVISION + "/install-plugins.sh")
                 .withArgs(plugins)
-                .withResources(small)
+                .withResources(resources)
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withSecurityContext(restrictedContext())
                 .withVolumeMounts(volumes.pluginMounts())
@@ -212,45 +206,5 @@ public final class PodTemplate {
                 .endFieldRef()
                 .endValueFrom()
                 .build();
-    }
-
-    /**
-     * The resources of an init container. The tools of Elasticsearch start their own JVM, so it needs this much memory.
-     * It has the same other limits as Elasticsearch, because a ResourceQuota can require them from each container.
-     * Init containers count for a LimitRange and for the class Guaranteed, so their requests follow those of
-     * Elasticsearch. They run before it, so the same request reserves nothing more on the host.
-     */
-    private static ResourceRequirements small(ResourceRequirements elasticsearch) {
-        ResourceRequirementsBuilder small = new ResourceRequirementsBuilder()
-                .addToRequests("cpu", SMALL_CPU)
-                .addToRequests("memory", new Quantity("128Mi"))
-                .addToLimits("memory", SMALL_MEMORY_LIMIT);
-        Quantity cpu = elasticsearch.getLimits().get("cpu");
-        if (cpu != null) {
-            small.addToLimits("cpu", cpu).addToRequests("cpu", requested(elasticsearch, "cpu"));
-        }
-        boolean guaranteed = cpu != null && isAtLimit(elasticsearch, "cpu") && isAtLimit(elasticsearch, "memory");
-        if (guaranteed
-                || Quantities.isAtLeast(requested(elasticsearch, "memory").toString(), SMALL_MEMORY_LIMIT.toString())) {
-            small.addToRequests("memory", SMALL_MEMORY_LIMIT);
-        }
-        Quantity disk = elasticsearch.getLimits().get("ephemeral-storage");
-        if (disk != null) {
-            small.addToLimits("ephemeral-storage", disk);
-        }
-        return small.build();
-    }
-
-    /** The request for a resource that has a limit. Without one, Kubernetes uses the limit. */
-    private static Quantity requested(ResourceRequirements resources, String name) {
-        return Optional.ofNullable(resources.getRequests())
-                .map(requests -> requests.get(name))
-                .orElse(resources.getLimits().get(name));
-    }
-
-    private static boolean isAtLimit(ResourceRequirements resources, String name) {
-        return Quantities.isSame(
-                requested(resources, name).toString(),
-                resources.getLimits().get(name).toString());
     }
 }

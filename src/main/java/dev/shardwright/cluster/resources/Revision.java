@@ -49,8 +49,7 @@ public record Revision(String hash, PodTemplateSpec template) {
         boolean zones = cluster.getSpec().placement().zoneKey() != null;
         PodTemplateSpec template = pool.podTemplate().isEmpty()
                 ? own
-                : ProtectedPodFields.keep(
-                        own, UserContainers.complete(own, TemplateOverlay.merge(own, pool.podTemplate())), zones);
+                : ProtectedPodFields.keep(own, overlaid(own, pool), zones);
         // These parts depend on what the podTemplate has changed.
         String version = cluster.getSpec().version();
         if (secureSettings && KeystoreCheck.repositoriesArePlugins(version)) {
@@ -60,6 +59,10 @@ public record Revision(String hash, PodTemplateSpec template) {
             template = OperatorUsers.addTo(template);
         }
         return StopHook.addTo(WebIdentityPod.leaveRoleToWebhook(template));
+    }
+
+    private static PodTemplateSpec overlaid(PodTemplateSpec own, NodePool pool) {
+        return InitResources.fit(own, UserContainers.complete(own, TemplateOverlay.merge(own, pool.podTemplate())));
     }
 
     /** The digests of the revisions for the spec and this generation of secure settings, by pool. */
@@ -82,6 +85,15 @@ public record Revision(String hash, PodTemplateSpec template) {
                         .build())
                 .withRevision(1L)
                 .withData(template)
+                .build();
+    }
+
+    /** The same with the {@link StoredInputs}. */
+    public ControllerRevision asRecord(ElasticCluster cluster, PodInputs inputs) {
+        return new ControllerRevisionBuilder(asRecord(cluster, inputs.pool()))
+                .editMetadata()
+                .addToAnnotations(StoredInputs.annotations(inputs))
+                .endMetadata()
                 .build();
     }
 

@@ -5,6 +5,8 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.Reason;
+import dev.shardwright.api.RestartStatus;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.EventWriter;
@@ -17,9 +19,11 @@ import java.util.Optional;
 
 /**
  * Creates Kubernetes events: one for each condition and each size that has changed. Their reasons are those of the
- * conditions and of autoscaling.
+ * conditions and of autoscaling. One more names the fields of a change that restarts nodes.
  */
 public final class EventReport {
+    private static final Reason RESTARTING = () -> "RestartingNodes";
+
     private final EventWriter events;
 
     public EventReport(KubernetesClient client) {
@@ -41,6 +45,12 @@ public final class EventReport {
                         e::reason,
                         "pool " + e.pool() + ": " + e.message(),
                         now));
+        RestartStatus restart = after.lastRestart();
+        if (restart != null && !Optional.of(restart).equals(before.map(ElasticClusterStatus::lastRestart))) {
+            // With this key, a status that was lost during the change does not repeat the event.
+            String key = after.observedGeneration() + " " + restart.revisions();
+            events.writeOnce(cluster, EventWriter.Type.Normal, RESTARTING, LastRestart.message(restart), now, key);
+        }
     }
 
     /** The pools whose size was changed, and those that now need more than their limits allow. */

@@ -122,7 +122,7 @@ final class StalledCondition {
                     volume.get().refusal().orElseThrow(),
                     volume.get().node().name() + ": " + volume.get().message());
         }
-        List<NodePlan> failing = report.missing().stream()
+        List<NodePlan> failing = Stream.concat(report.missing().stream(), neededBeforeRemoval(report))
                 .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))
                 .filter(n -> !KubernetesWaits.mayStillStart(report, n))
                 .toList();
@@ -162,6 +162,15 @@ final class StalledCondition {
                         report.cluster(), report.seen(), report.plan().nodes()))
                 .or(() -> report.volumeAttributes().problem())
                 .or(() -> report.difference().filter(found -> found.reason() == ConditionReason.VersionDiffers));
+    }
+
+    /** Without a master or a primary shard, no node is removed, and the one that is down may have what is missing. */
+    private static Stream<NodePlan> neededBeforeRemoval(ReconcileResult report) {
+        if (report.hibernates() || (report.facts().isPresent() && !report.isRed())) {
+            return Stream.empty();
+        }
+        return report.plan().nodes().stream()
+                .filter(n -> n.intent() == NodePlanStatus.Intent.Remove && n.blockedBy().isPresent());
     }
 
     /** What does not block the operator, but needs a user sooner or later. */
@@ -209,7 +218,8 @@ final class StalledCondition {
 
     private static String withBlockedRestart(String cause, ReconcileResult report) {
         return Progress.isBlocked(report, Set.of(NodeRule.ClusterNotHealthy))
-                ? cause + ". Restarts wait for this shard. If only a restart can correct it, set"
+                ? cause + ". Restarts wait for this shard. If the last change of the spec is the cause, revert it."
+                        + " If only a restart can correct it, set"
                         + " spec.update.ignoreRules: [ClusterNotHealthy]"
                 : cause;
     }

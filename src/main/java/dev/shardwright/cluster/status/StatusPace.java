@@ -47,6 +47,7 @@ public final class StatusPace {
                 status.health(),
                 status.clusterUUID(),
                 status.bootstrap(),
+                status.lastRestart(),
                 status.trials().stream()
                         .filter(trial -> trial.state() == TrialStatus.State.Skipped)
                         .toList(),

@@ -69,7 +69,9 @@ public final class StatusReport {
                 report.plan().trials().toStatus(),
                 report.sizes(),
                 report.credentials().certificates(),
-                conditions(report, stalled));
+                conditions(report, stalled),
+                LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
+                        .orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */

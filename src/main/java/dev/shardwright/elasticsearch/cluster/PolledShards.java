@@ -6,8 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
+import dev.shardwright.elasticsearch.cluster.ShardCopy.History;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
 @JsonDeserialize(using = PolledShards.Reader.class)
 record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
     /** The fields that are read. They are a third of the table. */
-    static final String FILTER = Stream.of("state", "primary", "node", "relocating_node")
+    static final String FILTER = Stream.of("state", "primary", "node", "relocating_node", "unassigned_info.failed_nodes", "unassigned_info.last_node")
             .map(field -> "routing_table.indices.*.shards.*." + field)
             .collect(Collectors.joining(","));
 
@@ -56,7 +59,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                         copy.state(),
                         name(index, copy.node(), names),
                         name(index, copy.relocatingTo(), names),
-                        Optional.empty()));
+                        Optional.empty(),
+                        named(copy, names)));
             }
             all.subList(first, all.size()).sort(ORDER);
         });
@@ -72,10 +76,22 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
         return name;
     }
 
+    private static History named(ShardCopy copy, Map<String, Optional<String>> names) {
+        if (copy.state() != State.UNASSIGNED) {
+            return History.NONE;
+        }
+        Function<String, Optional<String>> name = id -> names.getOrDefault(id, Optional.empty());
+        return new History(
+                copy.history().failedOn().stream()
+                        .flatMap(id -> name.apply(id).stream())
+                        .collect(Collectors.toUnmodifiableSet()),
+                copy.history().lastNode().flatMap(name));
+    }
+
     static final class Reader extends JsonDeserializer<PolledShards> {
         @Override
         public PolledShards deserialize(JsonParser json, DeserializationContext context) throws IOException {
-            return new Reading(json).table();
+            return new Reading(json, context).table();
         }
     }
 
@@ -86,10 +102,12 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                 Stream.of(State.values()).collect(Collectors.toUnmodifiableMap(State::name, state -> state));
 
         private final JsonParser json;
+        private final DeserializationContext context;
         private final Map<String, Optional<String>> ids = new HashMap<>();
 
-        Reading(JsonParser json) {
+        Reading(JsonParser json, DeserializationContext context) {
             this.json = json;
+            this.context = context;
         }
 
         private interface Field {
@@ -157,6 +175,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
             Optional<String> target = Optional.empty();
             boolean hasNode = false;
             boolean hasTarget = false;
+            History history = History.NONE;
             for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
                 JsonToken value = json.nextToken();
                 switch (field) {
@@ -170,6 +189,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                         hasTarget = isIdOrNull(value);
                         target = id(value);
                     }
+                    case "unassigned_info" -> history = history(context.readTree(json));
                     default -> {}
                 }
                 json.skipChildren();
@@ -183,7 +203,14 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                     "a shard and its node contradict each other");
             requireOfIndex(
                     index, state != State.RELOCATING || target.isPresent(), "a relocating shard has no target node");
-            return new ShardCopy(index, shard, primary == JsonToken.VALUE_TRUE, state, node, target, Optional.empty());
+            return new ShardCopy(index, shard, primary == JsonToken.VALUE_TRUE, state, node, target, Optional.empty(), history);
+        }
+
+        /** A history can only allow a restart, so one that is not valid is the same as none. */
+        private static History history(JsonNode info) {
+            return new History(
+                    info.path("failed_nodes").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                    Optional.ofNullable(info.path("last_node").textValue()));
         }
 
         /** The field is null if a shard has no such node. */

@@ -1,6 +1,9 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One copy of a shard, according to the master.
@@ -18,7 +21,34 @@ public record ShardCopy(
         State state,
         Optional<String> node,
         Optional<String> relocatingTo,
-        Optional<Long> bytes) {
+        Optional<Long> bytes,
+        History history) {
+
+    /** A copy without a history. */
+    public ShardCopy(
+            String index,
+            int shard,
+            boolean primary,
+            State state,
+            Optional<String> node,
+            Optional<String> relocatingTo,
+            Optional<Long> bytes) {
+        this(index, shard, primary, state, node, relocatingTo, bytes, History.NONE);
+    }
+
+    /**
+     * Where an unassigned copy was before. Only nodes that are in the cluster are named.
+     *
+     * @param failedOn the nodes on which it has failed to start
+     * @param lastNode the node that had it last. Version 7 does not report it
+     */
+    public record History(Set<String> failedOn, Optional<String> lastNode) {
+        public static final History NONE = new History(Set.of(), Optional.empty());
+
+        public List<String> nodes() {
+            return Stream.concat(failedOn.stream(), lastNode.stream()).distinct().toList();
+        }
+    }
 
     public enum State {
         UNASSIGNED,
@@ -28,7 +58,7 @@ public record ShardCopy(
     }
 
     public ShardCopy withBytes(Optional<Long> size) {
-        return size.equals(bytes) ? this : new ShardCopy(index, shard, primary, state, node, relocatingTo, size);
+        return size.equals(bytes) ? this : new ShardCopy(index, shard, primary, state, node, relocatingTo, size, history);
     }
 
     /** Whether a node holds this copy, or is about to: a copy that moves counts on both sides. */

@@ -108,7 +108,8 @@ class PoolSizesTest {
                         new NodePlanStatus("es-data-5", Intent.Create, "Absent", null, "")), List.of(),
                 s.autoscaling(),
                 s.certificates(),
-                s.conditions()));
+                s.conditions(),
+                null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);
         assertThat(PoolSizes.existing("master", cluster, nothing)).isEmpty();

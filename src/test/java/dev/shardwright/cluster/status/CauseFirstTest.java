@@ -4,7 +4,9 @@ import static dev.shardwright.cluster.status.Reports.stalled;
 import static dev.shardwright.cluster.status.Reports.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
 import java.util.Map;
@@ -38,6 +40,17 @@ class CauseFirstTest {
         assertThat(stalled(scene)).startsWith("True NodesFailing: es-data-1: the index is too old. ");
         assertThat(text(Reports.of(scene), "Ready"))
                 .startsWith("False NodesMissing: es-data-1: the index is too old. ");
+    }
+
+    @Test
+    void aFailingNodeOfARemovedPoolComesBeforeTheElectionThatWaitsForIt() {
+        Scene scene = Scene.running("old 1 master,data")
+                .wants("new 1 master,data")
+                .pod("es-old-0", pod -> pod.crashing(1, "Error", "the index is too old"))
+                .facts(Fixtures.failedPoll(FailureKind.NO_MASTER));
+        assertThat(stalled(scene))
+                .startsWith("True NodesFailing: es-old-0: the index is too old. ")
+                .contains("add the pool old to spec.nodePools again");
     }
 
     @Test

@@ -83,7 +83,8 @@ class StatusGateTest {
                 List.of(), List.of(),
                 List.of(new AutoscalingStatus("data", replicas, "1Gi", reason, null, null, null, null, null)),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     @Test
@@ -147,7 +148,8 @@ class StatusGateTest {
 
     private static ElasticClusterStatus status(String nodes, Condition condition) {
         return new ElasticClusterStatus(
-                1L, "unknown", null, null, nodes, null, null, List.of(), List.of(), List.of(), List.of(), List.of(condition));
+                1L, "unknown", null, null, nodes, null, null, List.of(), List.of(), List.of(), List.of(), List.of(condition),
+                null);
     }
 
     private static Condition condition(String type, String status, String reason) {
