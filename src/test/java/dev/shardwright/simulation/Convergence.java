@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.resources.PodInputs;
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.kubernetes.Labels;
@@ -149,6 +150,7 @@ public final class Convergence {
     private void leftovers() {
         SimElasticsearch es = world.elasticsearch();
         Map<String, String> settings = es.routing().allocation().settings();
+        addIf(world.store().list(Pod.class).stream().anyMatch(TrialPod::is), "left over: a trial pod");
         addIf(settings.containsKey(ClusterSettings.DRAIN_KEY), "left over: " + settings);
         addIf(!es.routing().shutdowns().isEmpty(), "left over: " + es.routing().shutdowns());
         List<String> exclusions =

@@ -47,6 +47,14 @@ enum ScriptedStory {
         d.advance(60_000);
         d.apply(spec("master: 1, data: 3, datas: 1", "update: {restartTrigger: now}"));
     }),
+    /** The user sets a setting with which Elasticsearch does not start, and takes it back. */
+    MISTAKE_TAKEN_BACK(spec("master+data: 1", "update: {trial: Auto}"), d -> {
+        d.settle();
+        d.advance(60_000);
+        d.apply(spec("master+data: 1", "config: {simulated.invalid: true}"));
+        d.advance(120_000);
+        d.apply(spec("master+data: 1"));
+    }),
     /** The user adds a node while the cluster is paused. */
     SCALED_WHILE_PAUSED(spec("master: 1, data: 1"), d -> {
         d.settle();

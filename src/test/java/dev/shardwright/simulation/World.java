@@ -18,6 +18,7 @@ import dev.shardwright.simulation.kubernetes.SimKubernetes;
 import dev.shardwright.simulation.kubernetes.StatefulSetController;
 import dev.shardwright.simulation.kubernetes.StorageClass;
 import dev.shardwright.simulation.kubernetes.StorageDriver;
+import dev.shardwright.simulation.kubernetes.TrialKubelet;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimOperator;
 import dev.shardwright.simulation.operator.SimResource;
@@ -42,6 +43,7 @@ public final class World {
     private final SimApi api;
     private final Deletions deletions;
     private final Kubelets kubelets;
+    private final TrialKubelet trials;
     private final SimKubernetes kubernetes;
     private final SimResource resource;
     private final SimOperator operator;
@@ -89,6 +91,7 @@ public final class World {
                 resource,
                 factory,
                 guarantees::reconciled);
+        trials = new TrialKubelet(clock, random.split(), store, hosts);
         store.watch((kind, object, gone) -> {
             if (object instanceof PersistentVolumeClaim claim) {
                 if (gone) {
@@ -154,6 +157,10 @@ public final class World {
 
     public Kubelets kubelets() {
         return kubelets;
+    }
+
+    public TrialKubelet trials() {
+        return trials;
     }
 
     /** The Kubernetes API that the operator calls. */

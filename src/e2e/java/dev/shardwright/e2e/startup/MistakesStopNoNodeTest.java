@@ -45,6 +45,7 @@ class MistakesStopNoNodeTest {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("mistakes");
         Cluster cluster = namespace.apply(SINGLE).awaitGreen();
+        cluster.elastic().send("PUT", "/orders", "{\"settings\": {\"number_of_replicas\": 0}}");
         ServiceClient client = ServiceClient.start(cluster, "orders");
         Map<String, String> nodes = cluster.incarnations();
         SoftAssertions messages = new SoftAssertions();

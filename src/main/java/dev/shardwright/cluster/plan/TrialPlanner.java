@@ -188,9 +188,10 @@ final class TrialPlanner {
                 && Observation.revisionOf(pod).equals(wanted);
     }
 
-    /** A node without a pod gets the template that its StatefulSet has. */
+    /** A node whose pod is gone or is being deleted gets the template that its StatefulSet has. */
     private boolean isOutdated(NodeView node) {
         return !node.pod()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(Observation::revisionOf)
                 .or(() -> set.map(Observation::revisionOf))
                 .orElse(wanted)

@@ -93,7 +93,7 @@ public final class TrialPod {
             } else {
                 // A sidecar could ship data, or work on the cluster. The kubelet still needs its image and its variables.
                 container.setCommand(List.of("true"));
-                container.setArgs(null);
+                container.setArgs(List.of());
             }
         }
         return trial;
@@ -160,8 +160,8 @@ public final class TrialPod {
         pod.setPreemptionPolicy(null);
         pod.setResources(null);
         pod.setSubdomain(null);
-        pod.setReadinessGates(null);
-        pod.setTopologySpreadConstraints(null);
+        pod.setReadinessGates(List.of());
+        pod.setTopologySpreadConstraints(List.of());
         if (pod.getAffinity() != null) {
             pod.getAffinity().setPodAntiAffinity(null);
         }

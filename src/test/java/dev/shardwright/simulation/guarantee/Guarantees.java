@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ordinals;
@@ -41,6 +42,7 @@ public final class Guarantees implements OperatorWrites {
                 new MastersLast(),
                 new ColderTiersFirst(),
                 new RestartHasReason(),
+                new MistakesStopNoNode(),
                 new ReplacedBeforeLeaving(downtime),
                 new OneVotingExclusionAtATime(),
                 new NoWritesWhilePaused(),
@@ -116,7 +118,8 @@ public final class Guarantees implements OperatorWrites {
                                 .mapToObj(i -> set.getMetadata().getName() + "-" + i)
                                 .toList(),
                         removal());
-            case Pod pod ->
+            case Pod pod
+            when !TrialPod.is(pod) ->
                 takeDown(List.of(pod.getMetadata().getName()), comesBack(pod) ? TakeDown.Kind.RESTART : removal());
             default -> {}
         }

@@ -2,6 +2,7 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.operator.SimResource;
@@ -9,7 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 
 /**
- * While the cluster is paused, the operator only removes its own shutdown registrations, and keeps current what evictions and new hosts
+ * While the cluster is paused, the operator only removes its own shutdown registrations and trial pods, and keeps current what evictions and new hosts
  * need: the disruption budgets and the zones of the hosts.
  */
 final class NoWritesWhilePaused implements Guarantee {
@@ -19,6 +20,7 @@ final class NoWritesWhilePaused implements Guarantee {
                         .get(object.getClass(), object.getMetadata().getName())
                         .isPresent()
                 && (object instanceof PodDisruptionBudget
+                        || Labels.label(object, Labels.TRIAL_OF).isPresent()
                         || object.getMetadata().getName().equals(Names.zones(SimResource.NAME)));
         if (!keptCurrent && world.resource().live().getSpec().paused() && world.isSpecSeen()) {
             throw broken(

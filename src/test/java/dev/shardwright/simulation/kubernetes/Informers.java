@@ -106,7 +106,7 @@ public final class Informers implements Children {
         List<T> found = new ArrayList<>();
         String name = cluster.getMetadata().getName();
         caches.get(kind).seen.values().stream()
-                .filter(o -> name.equals(o.getMetadata().getLabels().get(Labels.CLUSTER)))
+                .filter(o -> Labels.cluster(o).equals(Optional.of(name)))
                 .forEach(o -> found.add(kind.cast(o)));
         return found;
     }
@@ -122,8 +122,7 @@ public final class Informers implements Children {
     }
 
     private static boolean isOurs(HasMetadata object) {
-        Map<String, String> labels = object.getMetadata().getLabels();
-        return labels != null && labels.containsKey(Labels.CLUSTER);
+        return Labels.cluster(object).isPresent();
     }
 
     private static long version(HasMetadata object) {

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.SeededRandom;
@@ -124,7 +125,7 @@ public final class Kubelets {
     }
 
     private void changed(Class<? extends HasMetadata> kind, HasMetadata object, boolean gone) {
-        if (kind != Pod.class || gone) {
+        if (kind != Pod.class || gone || TrialPod.is((Pod) object)) {
             return;
         }
         Pod pod = (Pod) object;
@@ -248,7 +249,7 @@ public final class Kubelets {
         elasticsearch.start(node);
     }
 
-    private static boolean cannotBePulled(String image) {
+    static boolean cannotBePulled(String image) {
         return image.startsWith("nowhere/");
     }
 
@@ -321,10 +322,10 @@ public final class Kubelets {
                 || store.get(ConfigMap.class, volume.getConfigMap().getName()).isPresent();
     }
 
-    /** The pods on a host. */
+    /** The pods of nodes on a host. */
     public List<Pod> on(String host) {
         return store.list(Pod.class).stream()
-                .filter(p -> host.equals(p.getSpec().getNodeName()))
+                .filter(p -> host.equals(p.getSpec().getNodeName()) && !TrialPod.is(p))
                 .toList();
     }
 

@@ -53,7 +53,17 @@ public final class SimKubernetes implements KubernetesApi {
 
     @Override
     public <T extends HasMetadata> T create(T object) {
-        throw new AssertionError("not simulated");
+        String effect = "create " + ApiFault.name(object);
+        interruptions.before(effect);
+        if (live(object).isPresent()) {
+            throw ApiFault.conflict(object, "already exists");
+        }
+        listener.applies(Optional.empty(), object);
+        writes++;
+        T written = store.create(object);
+        trace.log("operator", effect);
+        interruptions.after(effect);
+        return written;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -85,7 +86,7 @@ public final class StatefulSetController {
         String name = pod.getMetadata().getName();
         boolean named = name.substring(0, name.lastIndexOf('-'))
                 .equals(set.getMetadata().getName());
-        if (!named) {
+        if (!named || TrialPod.is(pod)) {
             return Optional.empty();
         }
         List<OwnerReference> owners = pod.getMetadata().getOwnerReferences();

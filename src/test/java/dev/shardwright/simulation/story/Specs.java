@@ -7,7 +7,9 @@ import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.Storage;
+import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
+import dev.shardwright.api.UpdateBuilder;
 import dev.shardwright.simulation.SeededRandom;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,14 @@ public final class Specs {
                                 .storage(new Storage(p.storage().size(), null, after, null))
                                 .build())
                         .toList());
+    }
+
+    /** The first spec of a story. Two of three seeds have trials. In the others, mistakes reach the nodes. */
+    public static ElasticClusterSpec withTrialsForMost(long seed, ElasticClusterSpec spec) {
+        TrialPolicy trial = seed % 3 == 0 ? TrialPolicy.Never : TrialPolicy.Auto;
+        return ElasticClusterSpecBuilder.builder(spec)
+                .update(UpdateBuilder.builder(spec.update()).trial(trial).build())
+                .build();
     }
 
     /** One to three nodes. */

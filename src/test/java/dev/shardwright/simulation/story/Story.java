@@ -39,7 +39,8 @@ public record Story(ElasticClusterSpec first, List<Chapter> chapters) {
     /** The story of a seed. Most are short, because many short stories find more bugs than a few long ones. */
     public static Story of(long seed) {
         SeededRandom random = new SeededRandom(seed);
-        return seed % LONG_ONE_IN == 0 ? any(random) : brief(random);
+        Story story = seed % LONG_ONE_IN == 0 ? any(random) : brief(random);
+        return new Story(Specs.withTrialsForMost(seed, story.first), story.chapters);
     }
 
     /** A long story: up to four changes, which may overlap. Its last spec is valid. */

@@ -1,0 +1,172 @@
+package dev.shardwright.simulation;
+
+import static dev.shardwright.simulation.ScriptedStory.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.TrialStatus;
+import dev.shardwright.cluster.resources.TrialPod;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** When a changed template gets a trial pod, and what its result does to the nodes. */
+@ExtendWith(NoOperatorLog.class)
+@Tag("simulation")
+class TrialStoriesTest {
+    private static final String POOLS = "master: 1, data: 2";
+    private static final String MISTAKE = "config: {simulated.invalid: true}";
+    private static final String SETTING = "config: {search.max_buckets: 100}";
+    private static final long MINUTE = 60_000;
+
+    @Test
+    void mistakeStopsNoNodeAndLeavesNoPod() {
+        story(d -> {
+            List<String> before = nodes(d);
+            d.apply(spec("master: 1, data: 1", MISTAKE));
+
+            d.awaitStalled("TrialFailed");
+            d.advance(MINUTE);
+
+            assertThat(d.awaitStalled("TrialFailed"))
+                    .startsWith("pools master, data: unknown setting [simulated.invalid]");
+            assertThat(nodes(d)).isEqualTo(before);
+            assertThat(d.world().resource().condition("Ready", "True")).isPresent();
+            assertThat(d.world().store().list(Pod.class)).noneMatch(TrialPod::is);
+            d.apply(spec(POOLS));
+            d.settle();
+            assertThat(nodes(d)).isEqualTo(before);
+        });
+    }
+
+    @Test
+    void nodeThatIsEvictedAfterAFailedTrialStartsAsItWas() {
+        story(d -> {
+            d.apply(spec(POOLS, MISTAKE));
+            d.awaitStalled("TrialFailed");
+
+            d.deletePod("es-data-0");
+            d.await("the node gone", world -> world.member("es-data-0").isEmpty());
+
+            d.await("the node back", world -> world.member("es-data-0").isPresent());
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void failureOutlastsTheOperatorAndTheStatusAndIsTriedAgainOnlyAfterAWhile() {
+        story(d -> {
+            d.apply(spec(POOLS, MISTAKE));
+            d.awaitStalled("TrialFailed");
+            d.advance(MINUTE);
+
+            d.stopOperator();
+            d.world().resource().replace(d.world().resource().live().getSpec());
+            d.startOperator();
+            d.awaitStalled("TrialFailed");
+            d.advance(5 * MINUTE);
+            assertThat(d.world().trials().created()).isEqualTo(2);
+
+            for (int second = 0; second < 900; second++) {
+                d.advance(1_000);
+                assertThat(d.world().resource().condition("Stalled", "True")).isPresent();
+            }
+            assertThat(d.world().trials().created()).isEqualTo(4);
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void eachPoolGetsOneTrialAndARevertGetsNone() {
+        story(d -> {
+            d.apply(spec(POOLS, SETTING));
+            d.await("both trials at once", world -> world.store().list(Pod.class).stream()
+                            .filter(TrialPod::is)
+                            .count()
+                    == 2);
+            d.settle();
+            d.apply(spec(POOLS));
+            d.advance(MINUTE);
+            d.settle();
+            d.apply(spec(POOLS, SETTING));
+            d.advance(MINUTE);
+            d.settle();
+
+            assertThat(d.world().trials().created()).isEqualTo(2);
+            assertThat(d.world().resource().live().getStatus().trials()).isEmpty();
+        });
+    }
+
+    @Test
+    void restartTriggerAloneGetsNoTrialPod() {
+        story(d -> {
+            for (String trigger : List.of("one", "two")) {
+                List<String> before = nodes(d);
+                d.apply(spec(POOLS, "update: {restartTrigger: " + trigger + "}"));
+                d.advance(MINUTE);
+                d.settle();
+                assertThat(nodes(d)).doesNotContainAnyElementsOf(before);
+            }
+            assertThat(d.world().trials().created()).isZero();
+        });
+    }
+
+    @Test
+    void nodeThatIsDownGetsACorrectionWithoutATrial() {
+        ScriptRunner.succeeds(spec("master+data: 1", "update: {trial: Auto}"), 3, d -> {
+            d.apply(spec("master+data: 1", MISTAKE, "update: {trial: Never}"));
+            d.awaitStalled("NodesFailing");
+
+            d.apply(spec("master+data: 1", SETTING));
+            d.advance(MINUTE);
+            d.settle();
+
+            assertThat(d.world().trials().created()).isZero();
+        });
+    }
+
+    @Test
+    void changeGoesOnIfTheTrialPodFindsNoHost() {
+        story(d -> {
+            String nowhere = "size: 1Gi}, podTemplate: {spec: {nodeSelector: {disk: none}}}";
+            d.apply(spec(POOLS).replace("[data], storage: {size: 1Gi}", "[data], storage: {" + nowhere));
+
+            d.await("a node that waits for a host", world -> world.member("es-data-1").isEmpty());
+
+            assertThat(d.world().resource().live().getStatus().trials())
+                    .singleElement()
+                    .satisfies(trial -> {
+                        assertThat(trial.state()).isEqualTo(TrialStatus.State.Skipped);
+                        assertThat(trial.message()).contains("not scheduled within a minute");
+                    });
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void pauseEndsATrial() {
+        story(d -> {
+            d.apply(spec(POOLS, SETTING));
+            d.await("a trial", world -> world.store().list(Pod.class).stream().anyMatch(TrialPod::is));
+
+            d.apply(spec(POOLS, SETTING, "paused: true"));
+
+            d.await("no trial", world -> world.store().list(Pod.class).stream().noneMatch(TrialPod::is));
+            d.apply(spec(POOLS, SETTING));
+        });
+    }
+
+    private static void story(Consumer<ScriptRunner> script) {
+        ScriptRunner.succeeds(spec(POOLS, "update: {trial: Auto}"), 3, script);
+    }
+
+    /** The UIDs of their pods. */
+    private static List<String> nodes(ScriptRunner d) {
+        return d.world().store().list(Pod.class).stream()
+                .filter(pod -> !TrialPod.is(pod))
+                .map(pod -> pod.getMetadata().getUid())
+                .toList();
+    }
+}
