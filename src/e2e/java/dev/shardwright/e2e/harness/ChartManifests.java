@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.harness;
 
 import java.util.Map;
+import java.util.UUID;
 
 /** The objects that Helm would create from a chart. */
 record ChartManifests(Source source, TestNamespace namespace, Map<String, String> values) implements SourceOwner {
@@ -21,6 +22,8 @@ record ChartManifests(Source source, TestNamespace namespace, Map<String, String
 
     @Override
     public void installCluster() {
+        // Elastic's chart writes a new password each time.
+        values.put("PASSWORD", UUID.randomUUID().toString());
         namespace.apply(Template.fill(source.file(), values));
     }
 

@@ -37,7 +37,8 @@ record RealCharts(Path folder, TestNamespace namespace, Map<String, String> valu
                 Files.writeString(file, Template.fill("sources/values/" + chart + ".yaml", values));
                 Command.run(
                         helm(),
-                        "install",
+                        "upgrade",
+                        "--install",
                         release,
                         folder.resolve(chart).toString(),
                         "--namespace=" + namespace.name(),

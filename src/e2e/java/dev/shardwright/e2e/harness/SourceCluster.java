@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -39,9 +41,10 @@ public final class SourceCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Source source;
     private final SourceOwner owner;
-    private String password = "";
-    private String authority = "";
+    private Login login;
     private List<String> volumes = List.of();
+
+    private record Login(String password, String authority) {}
 
     private SourceCluster(TestNamespace namespace, Source source, int nodes) {
         this.namespace = namespace;
@@ -60,7 +63,7 @@ public final class SourceCluster implements AutoCloseable {
         SourceCluster cluster = new SourceCluster(namespace, source, nodes);
         Console.print("  the old owner in " + namespace.name() + ": " + cluster.owner.description());
         cluster.owner.installCluster();
-        cluster.readLogin();
+        cluster.login = cluster.currentLogin();
         cluster.awaitGreen(nodes);
         TestPlugin.refuseInOfficialRun(namespace, cluster::pods);
         cluster.volumes = cluster.claims().stream()
@@ -70,15 +73,23 @@ public final class SourceCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Reads it once, as an application does that is never configured again. */
-    private void readLogin() {
-        if (source == Source.ECK) {
-            password = awaitSecret("shop-es-elastic-user", "elastic");
-            authority = awaitSecret("shop-es-http-certs-public", "ca.crt");
-        } else if (source == Source.ELASTIC_CHART) {
-            password = awaitSecret("elasticsearch-master-credentials", "password");
-            authority = awaitSecret("elasticsearch-master-certs", "ca.crt");
-        }
+    private Login currentLogin() {
+        return switch (source) {
+            case ECK ->
+                new Login(
+                        awaitSecret("shop-es-elastic-user", "elastic"),
+                        awaitSecret("shop-es-http-certs-public", "ca.crt"));
+            case ELASTIC_CHART ->
+                new Login(
+                        awaitSecret("elasticsearch-master-credentials", "password"),
+                        awaitSecret("elasticsearch-master-certs", "ca.crt"));
+            case BITNAMI -> new Login("", "");
+        };
+    }
+
+    /** Asserts that a client which starts now finds the same password and authority in the old Secrets. */
+    public void assertLoginStays() {
+        assertThat(currentLogin()).isEqualTo(login);
     }
 
     String awaitSecret(String secret, String key) {
@@ -101,13 +112,18 @@ public final class SourceCluster implements AutoCloseable {
     }
 
     /** Of the user elastic. It is empty without security. */
-    String password() {
-        return password;
+    public String password() {
+        return login.password();
     }
 
     /** Of the certificate for HTTP. It is empty without security. */
     String authority() {
-        return authority;
+        return login.authority();
+    }
+
+    /** Upgrades the release of a chart with the same values. This restarts no pod. */
+    public void upgradeRelease() {
+        owner.installCluster();
     }
 
     public String uuid() {
@@ -128,7 +144,7 @@ public final class SourceCluster implements AutoCloseable {
 
     /** A client for the user elastic, as an application has it: for the pods that the Service selects now. */
     public Elastic elastic() {
-        return elastic("elastic", password);
+        return elastic("elastic", password());
     }
 
     public Elastic elastic(String user, String password) {
@@ -142,7 +158,7 @@ public final class SourceCluster implements AutoCloseable {
 
     /** A client for the user elastic on the pods of the old owner. */
     public Elastic nodes() {
-        return Elastic.of(this::pods, () -> http("elastic", password));
+        return Elastic.of(this::pods, () -> http("elastic", password()));
     }
 
     /** Waits until all pods of the old owner are ready, and the cluster is green with this number of nodes. */
@@ -193,7 +209,7 @@ public final class SourceCluster implements AutoCloseable {
 
     private PodHttp http(String user, String password) {
         return source.hasSecurity()
-                ? new PodHttp(namespace, user, password, authority)
+                ? new PodHttp(namespace, user, password, authority())
                 : PodHttp.plain(namespace);
     }
 

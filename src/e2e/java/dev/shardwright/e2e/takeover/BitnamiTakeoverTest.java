@@ -31,7 +31,7 @@ class BitnamiTakeoverTest {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.output()).contains("does not use TLS between nodes", "Security is off now");
 
-            takeover.succeed("--full-stop", "--accept-changes");
+            before.finish(takeover, takeover.succeed("--full-stop", "--accept-changes"));
 
             Cluster cluster = before.awaitMoved();
             String password = namespace.secret(Names.elasticUser(cluster.name()), "password");

@@ -9,11 +9,17 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Source;
 import dev.shardwright.e2e.harness.SourceApplication;
 import dev.shardwright.e2e.harness.SourceCluster;
+import dev.shardwright.e2e.harness.TakeoverProcess;
 import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A source with data, users and a running application, and what must be the same after a takeover. */
 record ClusterInService(
@@ -81,6 +87,34 @@ record ClusterInService(
                 .containsExactlyInAnyOrderElementsOf(old.volumes());
         assertThat(cluster.pods()).hasSize(3);
         return cluster;
+    }
+
+    /** Pastes the last command that the takeover has printed, twice, and waits until no old object is left. */
+    void finish(TakeoverProcess takeover, TakeoverProcess.Result moved) {
+        takeover.paste(moved, "--finish");
+        takeover.paste(moved, "--finish");
+        Waiting.until(
+                "the old objects to be deleted",
+                Duration.ofMinutes(3),
+                () -> leftovers().toString(),
+                () -> leftovers().isEmpty());
+    }
+
+    private List<String> leftovers() {
+        KubernetesClient client = namespace.client();
+        String name = namespace.name();
+        return Stream.of(
+                        client.apps().statefulSets().inNamespace(name).list(),
+                        client.apps().deployments().inNamespace(name).list(),
+                        client.persistentVolumeClaims().inNamespace(name).list(),
+                        client.policy().v1().podDisruptionBudget().inNamespace(name).list(),
+                        client.pods().inNamespace(name).list(),
+                        client.secrets().inNamespace(name).withLabel("owner", "helm").list())
+                .<HasMetadata>flatMap(list -> list.getItems().stream())
+                .filter(object -> !"shardwright".equals(object.getMetadata().getLabels().get("app.kubernetes.io/managed-by")))
+                .map(object -> object.getKind() + " " + object.getMetadata().getName())
+                .filter(title -> !title.equals("Pod application"))
+                .toList();
     }
 
     void assertUnchanged(Elastic api) {

@@ -28,20 +28,13 @@ class EckTakeoverTest {
         try (SourceCluster old = SourceCluster.start(namespace, Source.ECK)) {
             ClusterInService before = ClusterInService.of(old);
             Surroundings surroundings = Surroundings.of(before);
+            OwnKey ownKey = OwnKey.create(before, "elastic", old.password());
+            TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
             TakeoverProcess.Result refused = new TakeoverProcess(namespace).run();
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.output()).contains("ECK manages", "--without-snapshot");
 
-            var resource = namespace
-                    .client()
-                    .genericKubernetesResources("elasticsearch.k8s.elastic.co/v1", "Elasticsearch")
-                    .inNamespace(namespace.name())
-                    .withName("shop");
-            resource.edit(eck -> {
-                eck.getMetadata().getAnnotations().put("eck.k8s.elastic.co/managed", "false");
-                return eck;
-            });
-            TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
+            takeover.paste(refused, "managed=false");
             takeover.killAt("Remove the registered restart of shop-default-0");
             Cluster moving = namespace.cluster("shop");
             Waiting.until(
@@ -52,36 +45,28 @@ class EckTakeoverTest {
                             .filter(ready -> ready.getMessage()
                                     .contains("1 node has moved, and the cluster has 2 of the old owner"))
                             .isPresent());
-            takeover.succeed("--rollback");
+            takeover.paste(takeover.succeed("--rollback"), "managed-");
             assertThat(old.pods()).hasSize(3);
             try (Elastic api = old.elastic()) {
                 before.assertUnchanged(api);
             }
 
+            takeover.paste(takeover.run(), "managed=false");
             takeover.killAt("for the claim data-shop-default-1");
-            takeover.succeed();
+            TakeoverProcess.Result moved = takeover.succeed();
             Cluster cluster = before.awaitMoved();
             Map<String, String> pods = cluster.incarnations();
 
-            resource.delete();
-            Waiting.until(
-                    "ECK's objects to be deleted",
-                    Duration.ofMinutes(3),
-                    () -> "",
-                    () -> namespace
-                                    .client()
-                                    .apps()
-                                    .statefulSets()
-                                    .inNamespace(namespace.name())
-                                    .withName("shop-es-default")
-                                    .get()
-                            == null);
+            before.finish(takeover, moved);
             try (Elastic api = old.elastic()) {
                 before.assertUnchanged(api);
                 before.assertNoShardCopied(api);
+                assertThat(api.refusal("GET", "/_internal/desired_nodes/_latest", null)).contains("404");
             }
             before.assertLogsIn("reporter", SourceCluster.REPORTER_PASSWORD);
             surroundings.assertCameAlong(cluster);
+            ownKey.assertOwnerListsAndRevokesIt();
+            old.assertLoginStays();
             before.application().assertAlwaysServed();
             assertThat(cluster.awaitSettled(Duration.ofMinutes(2)).incarnations())
                     .isEqualTo(pods);

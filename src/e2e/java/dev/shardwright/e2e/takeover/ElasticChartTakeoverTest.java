@@ -1,7 +1,5 @@
 package dev.shardwright.e2e.takeover;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -33,10 +31,13 @@ class ElasticChartTakeoverTest {
             }
             ClusterInService before = ClusterInService.of(old);
             Surroundings surroundings = Surroundings.of(before);
-            String authority = namespace.secret("elasticsearch-master-certs", "ca.crt");
-
-            TakeoverProcess.Result moved =
-                    new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes").succeed();
+            TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
+            // The chart writes a new password into its Secret, and the nodes keep the old one.
+            old.upgradeRelease();
+            takeover.paste(takeover.run("--dry-run"), "patch secret");
+            TakeoverProcess.Result moved = takeover.succeed();
+            takeover.paste(moved, "--print-resource");
+            before.finish(takeover, moved);
 
             Cluster cluster = before.awaitMoved();
             try (Elastic api = old.elastic()) {
@@ -46,7 +47,7 @@ class ElasticChartTakeoverTest {
             before.assertLogsIn("kibana_system", PASSWORD);
             surroundings.assertCameAlong(cluster);
             before.application().assertAlwaysServed();
-            assertThat(namespace.secret("elasticsearch-master-certs", "ca.crt")).isEqualTo(authority);
+            old.assertLoginStays();
 
             figures.record("takeover-seconds", moved.seconds());
             figures.record("restart-after-takeover-seconds", RollingRestart.seconds(cluster));
