@@ -13,6 +13,8 @@ import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
+import dev.shardwright.elasticsearch.takeover.ClusterInventory.KeyOwner;
+import dev.shardwright.elasticsearch.takeover.ClusterInventory.License;
 import dev.shardwright.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.takeover.objects.Kind;
@@ -47,6 +49,8 @@ final class FakeNodes implements TakeoverApi {
     final List<ShardCopy> moreShards = new ArrayList<>();
     final Set<String> copiedInFull = new TreeSet<>();
     final Map<String, String> reserved = new TreeMap<>();
+    Reply<License> license = Reply.answer(new License("basic", Optional.empty()));
+    Reply<List<KeyOwner>> keyOwners = Reply.answer(List.of());
     boolean pluginsBusy;
     Optional<Instant> snapshot = Optional.of(Fixture.START);
     boolean hasDesiredNodes;
@@ -182,7 +186,7 @@ final class FakeNodes implements TakeoverApi {
     public Reply<ClusterInventory> inventory() {
         Map<String, String> versions =
                 members.values().stream().collect(Collectors.toMap(name -> name, name -> Fixture.VERSION));
-        return Reply.answer(new ClusterInventory(versions, Set.of(), List.of(), Set.of()));
+        return Reply.answer(new ClusterInventory(versions, Set.of(), List.of(), Set.of(), license, keyOwners));
     }
 
     @Override

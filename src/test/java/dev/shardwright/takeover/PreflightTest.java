@@ -265,9 +265,11 @@ class PreflightTest {
     void podsWaitForEck(String object, String field, String value, String annotation) {
         World world = quiet(Fixture.ECK, true);
         world.api.edit(Kind.ECK, "shop", json -> json.withObject(object).put(field, value));
+        world.api.edit(Kind.POD, "shop-es-default-1", json -> json.withObject("/metadata/annotations")
+                .put(annotation, "b"));
         choose(world, choices -> choices.acceptChanges(false));
         assertThat(world.forwards()).isEqualTo(ExitCode.REFUSED);
-        assertThat(world.output()).contains("kubectl -n search annotate pod POD " + annotation + "=VALUE");
+        assertThat(world.output()).contains("kubectl -n search annotate pod shop-es-default-1 " + annotation + "=b\n");
     }
 
     @ParameterizedTest
@@ -276,7 +278,7 @@ class PreflightTest {
     void warnsBeforeRemoval(Fixture fixture) {
         World world = new World(fixture, true, 1);
         assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
-        assertThat(world.output()).containsSubsequence("an empty cluster", "kubectl -n search delete");
+        assertThat(world.output()).containsSubsequence("an empty cluster", "takeover -n search --finish");
         assertThat(world.output().contains("elasticsearchRef")).isEqualTo(fixture == Fixture.ECK);
     }
 

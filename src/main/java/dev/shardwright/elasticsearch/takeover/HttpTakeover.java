@@ -18,11 +18,14 @@ import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Request;
+import dev.shardwright.elasticsearch.takeover.ClusterInventory.KeyOwner;
+import dev.shardwright.elasticsearch.takeover.ClusterInventory.License;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.io.Serial;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,13 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     private static final String SETTINGS = "/_cluster/settings?master_timeout=3s&flat_settings=true";
     private static final String DESIRED_NODES = "/_internal/desired_nodes";
     private static final String RESERVED_USER = "reserved-user-";
+    private static final String KEY_OWNERS = """
+            {"size": 0,
+             "query": {"bool": {
+               "filter": [{"term": {"doc_type": "api_key"}}, {"term": {"api_key_invalidated": false}}],
+               "must_not": {"range": {"expiration_time": {"lte": "now"}}}}},
+             "aggs": {"realms": {"terms": {"field": "creator.realm", "size": 50},
+               "aggs": {"users": {"terms": {"field": "creator.principal", "size": 100}}}}}}""";
 
     private final Endpoint node;
     private final HttpElasticsearch cluster;
@@ -128,10 +138,45 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
             List<IndexInfo> indices = answer(cluster.indicesWithMappings(names));
             Set<String> temporary = new TreeSet<>();
             answer(settings()).path("transient").fieldNames().forEachRemaining(temporary::add);
-            return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary));
+            return Reply.answer(new ClusterInventory(versions, plugins, indices, temporary, license(), keyOwners()));
         } catch (NoAnswer e) {
             return e.failure();
         }
+    }
+
+    private Reply<License> license() {
+        return client.ask(Request.get("/_license", JsonNode.class, answer -> {
+            JsonNode license = answer.path("license");
+            MalformedAnswerException.require(license.path("type").isTextual(), "the license is missing");
+            return new License(
+                    license.path("type").asText(),
+                    license.optional("expiry_date_in_millis").map(end -> Instant.ofEpochMilli(end.asLong())));
+        }));
+    }
+
+    /** The API for keys can only list them all before version 8.13, and Fleet can have very many. */
+    private Reply<List<KeyOwner>> keyOwners() {
+        return client.ask(Request.post(
+                        "/.security/_search?allow_partial_search_results=false",
+                        KEY_OWNERS,
+                        JsonNode.class,
+                        HttpTakeover::keyOwners)
+                .whenMissing("index_not_found_exception", List.of()));
+    }
+
+    private static List<KeyOwner> keyOwners(JsonNode answer) {
+        JsonNode realms = answer.at("/aggregations/realms/buckets");
+        MalformedAnswerException.require(realms.isArray(), "the realms are missing");
+        List<KeyOwner> owners = new ArrayList<>();
+        for (JsonNode realm : realms) {
+            for (JsonNode user : realm.at("/users/buckets")) {
+                owners.add(new KeyOwner(
+                        realm.path("key").asText(),
+                        user.path("key").asText(),
+                        user.path("doc_count").asLong()));
+            }
+        }
+        return owners;
     }
 
     /** Lets a method with several requests end at the first one that fails. */

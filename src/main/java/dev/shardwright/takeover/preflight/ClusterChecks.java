@@ -8,8 +8,6 @@ import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.elasticsearch.takeover.ClusterInventory;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.takeover.objects.DataKey;
-import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.plan.Leftovers;
 import dev.shardwright.takeover.source.NodeSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -167,15 +165,6 @@ final class ClusterChecks {
         if (!lost.isEmpty()) {
             findings.change("A full stop removes the transient settings " + ShortList.of(lost)
                     + ". Make them persistent to keep them.");
-        }
-        if (DataKey.ofSecret(facts.source().name() + "-es-file-settings", "settings.json")
-                .text(facts.namespace()).flatMap(Json::readYaml).stream()
-                        .flatMap(file -> file.path("state").valueStream())
-                        .anyMatch(section ->
-                                section.valueStream().anyMatch(value -> value.isValueNode() || !value.isEmpty()))) {
-            findings.obstacle(
-                    "ECK applies settings from a file, for example of a StackConfigPolicy, and the API cannot change those afterwards."
-                            + " Remove the policy while ECK manages the cluster, and set them with the API.");
         }
     }
 

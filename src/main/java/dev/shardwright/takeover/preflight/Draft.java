@@ -3,6 +3,8 @@ package dev.shardwright.takeover.preflight;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.convert.PoolSource;
+import dev.shardwright.convert.Warning;
+import dev.shardwright.convert.WaysOut;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
@@ -28,7 +30,10 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
                 .filter(resource -> resource.path("kind").asText().equals(Kind.CLUSTER.toString()))
                 .findFirst());
         if (given.isEmpty()) {
-            facts.conversion().warnings().forEach(warning -> findings.change(warning.toString()));
+            Warning.lines(facts.conversion().warnings().stream()
+                            .filter(warning -> !isResolved(warning))
+                            .toList())
+                    .forEach(findings::change);
         }
         if (found.isEmpty()) {
             findings.obstacle("No ElasticCluster can be derived from " + facts.source()
@@ -58,6 +63,14 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
                                     "spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
         }
         return Optional.of(draft);
+    }
+
+    /** A takeover keeps the password, the certificate and the old Services, and has its own words for security. */
+    private static boolean isResolved(Warning warning) {
+        return Stream.of(WaysOut.NEW_PASSWORD, WaysOut.ISSUED_HTTP_CERTIFICATE, WaysOut.SECURITY_OFF)
+                        .anyMatch(warning.wayOut()::contains)
+                || warning.source().kind().equals(Kind.SERVICE.toString())
+                || Stream.of("spec.http.service", "spec.transport.service").anyMatch(warning.field()::startsWith);
     }
 
     String name() {

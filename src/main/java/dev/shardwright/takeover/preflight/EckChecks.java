@@ -6,8 +6,9 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.source.SourceKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Checks whether ECK's pods can start without ECK, as they must on the way back. */
@@ -24,9 +25,23 @@ final class EckChecks {
                 .map(EckChecks::awaitedAnnotations)
                 .filter(keys -> !keys.isEmpty())
                 .ifPresent(keys -> findings.change("An old pod that starts again, as in a rollback, waits in its init"
-                        + " container for annotations that only ECK sets. Give each such pod the values of these labels"
-                        + " of its host: kubectl -n " + facts.namespace().name() + " annotate pod POD "
-                        + keys.stream().map(key -> key + "=VALUE").collect(Collectors.joining(" "))));
+                        + " container for annotations that only ECK sets: " + String.join(", ", keys)
+                        + ". They have the values of these labels of its host. If it starts in the same place, run its"
+                        + " command:" + commands(facts, keys)));
+    }
+
+    private static String commands(SourceFacts facts, List<String> keys) {
+        StringBuilder lines = new StringBuilder();
+        for (String name : facts.pods()) {
+            Map<String, String> now =
+                    facts.namespace().get(Kind.POD, name).map(Metadata::annotations).orElse(Map.of());
+            List<String> arguments = new ArrayList<>(List.of("annotate", "pod", name));
+            keys.stream().filter(now::containsKey).forEach(key -> arguments.add(key + "=" + now.get(key)));
+            if (keys.stream().anyMatch(now::containsKey)) {
+                lines.append("\n  ").append(facts.commands().kubectl(arguments));
+            }
+        }
+        return lines.toString();
     }
 
     private static List<String> awaitedAnnotations(GenericKubernetesResource resource) {

@@ -16,12 +16,19 @@ public final class Findings {
     }
 
     /** Adds something that is different afterwards, and that the user must accept. */
-    void change(String text) {
+    public void change(String text) {
         changes.add(text);
     }
 
-    void note(String text) {
+    public void note(String text) {
         notes.add(text);
+    }
+
+    /** Adds an obstacle if there are changes that the user has not accepted. Call it again after adding more. */
+    public void requireConsent(Choices choices) {
+        if (!changes.isEmpty() && !choices.acceptChanges()) {
+            obstacle("The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
+        }
     }
 
     public List<String> obstacles() {

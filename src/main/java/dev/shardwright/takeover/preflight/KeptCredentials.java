@@ -1,9 +1,8 @@
 package dev.shardwright.takeover.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.certificates.CertificateInfo;
-import dev.shardwright.certificates.SuppliedCertificate;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.Data;
@@ -18,19 +17,18 @@ import dev.shardwright.takeover.source.SourceKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Copies what clients rely on, and what would be deleted with the old owner: the password of elastic, the certificate
- * for HTTP, users and roles, and the old owner's Secrets and ConfigMaps that the ElasticCluster names.
+ * Copies what clients rely on, and what would be deleted with the old owner: the password of elastic, users and
+ * roles, and the old owner's Secrets and ConfigMaps that the ElasticCluster names.
  */
 final class KeptCredentials {
     /** The operator turns off the reserved realm, so its users become file users with the same hash. */
@@ -73,11 +71,15 @@ final class KeptCredentials {
         this.security = facts.front().security();
     }
 
-    /** Lets the resource name the copies, and returns them. */
-    List<HasMetadata> addToResource() {
+    /**
+     * Lets the resource name the copies, and returns them.
+     *
+     * @param certificates the copies from {@link KeptCertificate}
+     */
+    List<HasMetadata> addToResource(List<Secret> certificates) {
+        certificates.forEach(this::add);
         if (security.isEnabled()) {
             password();
-            certificate();
             users();
         } else {
             findings.change(
@@ -86,7 +88,6 @@ final class KeptCredentials {
                             + (spec.at("/http/tls/disabled").asBoolean()
                                     ? "."
                                     : ", and https with ca.crt of Secret " + Names.httpCertificates(cluster) + "."));
-            addServiceNames();
         }
         copyReferenced(spec, "");
         if (facts.isRolling()) {
@@ -100,7 +101,7 @@ final class KeptCredentials {
                 .password(facts.front())
                 .map(text -> text.replaceFirst("[\r\n]+$", ""))
                 .ifPresent(password -> {
-                    boolean named = own(spec.at("/auth/elasticUser"))
+                    boolean named = facts.usersSecret(spec.at("/auth/elasticUser/secretName").asText())
                             .flatMap(secret -> Data.text(secret, "password"))
                             .filter(password::equals)
                             .isPresent();
@@ -111,64 +112,6 @@ final class KeptCredentials {
                                         add(secret(cluster + "-kept-elastic", Map.of("password", password))));
                     }
                 });
-    }
-
-    private void certificate() {
-        Optional<String> certificate =
-                security.httpCertificate().filter(any -> security.httpKey().isPresent());
-        Optional<Secret> own = own(spec.at("/http/tls"));
-        if (!security.hasHttpTls()) {
-            spec.withObject("/http").putObject("tls").put("disabled", true);
-        } else if (spec.at("/http/tls/disabled").asBoolean()) {
-            findings.obstacle(
-                    "spec.http.tls.disabled: clients use https now. Remove the field, and set it after the takeover.");
-        } else if (own.isPresent()) {
-            if (!Data.text(own.get(), "tls.crt").equals(certificate)) {
-                findings.change(
-                        "The new nodes have the certificate in " + Metadata.title(own.get()) + ". Check that all clients trust it.");
-            }
-        } else if (certificate.isEmpty()) {
-            spec.withObject("/http/tls").remove("secretName");
-            addServiceNames();
-            findings.change(
-                    "The certificate for HTTP is not in PEM format, so the new nodes get one from the operator. Let clients trust ca.crt of Secret "
-                            + Names.httpCertificates(cluster)
-                            + ", or put the old one into a Secret and name it in spec.http.tls.secretName.");
-        } else {
-            keepCertificate(certificate.get());
-        }
-    }
-
-    private void keepCertificate(String certificate) {
-        Map<String, String> files = new TreeMap<>(Map.of("tls.crt", certificate, "tls.key", security.httpKey().orElseThrow()));
-        security.httpAuthority().ifPresent(authority -> files.put("ca.crt", authority));
-        String name = add(secret(cluster + "-kept-http-certs", files));
-        spec.withObject("/http/tls").put("secretName", name).remove("subjectAltNames");
-        SuppliedCertificate.of(Optional.of(certificate), security.httpKey(), security.httpAuthority())
-                .problem(facts.now())
-                .ifPresent(defect ->
-                        findings.obstacle("The certificate for HTTP of " + facts.front() + " cannot be kept: "
-                                + defect.message() + ". Renew it, or name another one in spec.http.tls.secretName."));
-        CertificateInfo.parse(certificate)
-                .ifPresent(info -> findings.note("Clients get the same certificate, from Secret " + name
-                        + ". Nobody renews it, and it ends on " + info.notAfter() + ". Replace it before."));
-    }
-
-    private void addServiceNames() {
-        if (spec.at("/http/tls/disabled").asBoolean()
-                || spec.at("/http/tls/secretName").isTextual()) {
-            return;
-        }
-        Set<String> names = new LinkedHashSet<>(spec.at("/http/tls/subjectAltNames")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList());
-        for (Service service : facts.source().services(facts.namespace())) {
-            String inNamespace = Metadata.name(service) + "." + facts.namespace().name();
-            names.addAll(
-                    List.of(Metadata.name(service), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
-        }
-        spec.withObject("/http/tls").set("subjectAltNames", Json.of(names));
     }
 
     private void users() {
@@ -194,11 +137,6 @@ final class KeptCredentials {
                 findings.note("The built-in user " + name + " keeps its password, as a user of the file realm.");
             }
         });
-        if (!security.realmFile("service_tokens").isBlank()) {
-            findings.change(
-                    "The service tokens in files stop working, for example those of ECK's Kibana and Fleet Server."
-                            + " Convert Kibana, or create tokens with the API first.");
-        }
         keepUsers(secret(
                 TakeoverRecord.keptUsers(cluster),
                 Map.of(
@@ -210,6 +148,12 @@ final class KeptCredentials {
     /** Leaves out what the resource defines itself. The hook of an old pod of ECK logs in until the last pod has stopped. */
     private void keepUsers(Secret all) {
         String name = Metadata.name(all);
+        // The user may have given the printed resource another name, and the copy has the name of the cluster.
+        Stream.of("userFiles", "roles").forEach(field -> {
+            if (spec.at("/auth/" + field) instanceof ArrayNode entries) {
+                entries.removeIf(entry -> isOtherCopyOfUsers(entry.path("secretName").asText(), name));
+            }
+        });
         Set<String> users = new HashSet<>(Set.of("elastic"));
         named("users", name)
                 .forEach(secret -> Data.text(secret, "username").map(String::strip).ifPresent(users::add));
@@ -242,6 +186,12 @@ final class KeptCredentials {
         });
     }
 
+    private boolean isOtherCopyOfUsers(String secret, String copy) {
+        return secret.endsWith(TakeoverRecord.keptUsers(""))
+                && !secret.equals(copy)
+                && facts.namespace().get(Kind.SECRET, secret).isEmpty();
+    }
+
     private List<Secret> named(String field, String except) {
         return spec.at("/auth/" + field)
                 .valueStream()
@@ -252,14 +202,6 @@ final class KeptCredentials {
                                 .stream())
                 .filter(secret -> !Metadata.name(secret).equals(except))
                 .toList();
-    }
-
-    /** Returns the Secret of a reference, if it stays when the old owner is removed. */
-    private Optional<Secret> own(JsonNode reference) {
-        return facts.namespace()
-                .get(Kind.SECRET, reference.path("secretName").asText())
-                .filter(secret ->
-                        !facts.isOfOldOwner(secret) && !Metadata.labels(secret).containsKey(TakeoverRecord.LABEL));
     }
 
     private void copyReferenced(JsonNode part, String field) {

@@ -4,6 +4,7 @@ import dev.shardwright.takeover.plan.InterferenceRule;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.source.Source;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,20 +31,22 @@ public record Preflight(Findings findings, Optional<TakeoverRecord> record, List
         VolumeChecks.check(facts, findings);
         TransportChecks.check(facts, findings);
         EckChecks.check(facts, findings);
+        EckDuties.check(facts, findings);
+        FileSettingsChecks.check(facts, findings);
 
         List<HasMetadata> copies = new ArrayList<>();
         Optional<TakeoverRecord> record = Draft.of(facts, findings).map(draft -> {
-            copies.addAll(new KeptCredentials(facts, draft.resource(), findings).addToResource());
+            List<Secret> certificates = new KeptCertificate(facts, draft.resource(), findings).addToResource();
+            copies.addAll(new KeptCredentials(facts, draft.resource(), findings).addToResource(certificates));
+            new KeptRealms(facts, draft.resource()).addToResource(findings);
+            ClientChecks.check(facts, draft.name(), findings);
             TakeoverRecord proposed = Proposal.of(facts, draft, findings);
             ResourceChecks.check(facts, draft, findings);
             NameChecks.check(facts, proposed, copies, findings);
             NetworkChecks.check(facts, proposed, findings);
             return proposed;
         });
-        if (!findings.changes().isEmpty() && !facts.choices().acceptChanges()) {
-            findings.obstacle(
-                    "The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
-        }
+        findings.requireConsent(facts.choices());
         return new Preflight(findings, record, copies);
     }
 }

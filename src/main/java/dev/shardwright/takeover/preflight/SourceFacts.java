@@ -13,11 +13,13 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.Cleanup;
+import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.Source;
 import dev.shardwright.takeover.source.SourceKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,20 @@ public record SourceFacts(
 
     List<PersistentVolumeClaim> claims(NodeSet set) {
         return set.podNames().stream().flatMap(pod -> claim(set, pod).stream()).toList();
+    }
+
+    /** Returns a Secret that is the user's own, and so stays when the old owner is removed. */
+    Optional<Secret> usersSecret(String name) {
+        return namespace
+                .get(Kind.SECRET, name)
+                .filter(secret -> !isOfOldOwner(secret) && !Metadata.labels(secret).containsKey(TakeoverRecord.LABEL));
+    }
+
+    /** Returns ECK's Secret of this cluster whose name has this end. */
+    Optional<Secret> secretOfEck(String suffix) {
+        return source.kind() == SourceKind.ECK
+                ? namespace.get(Kind.SECRET, source.name() + "-es-" + suffix)
+                : Optional.empty();
     }
 
     /** Whether the object is deleted together with ECK's resource or with the Helm release. */
