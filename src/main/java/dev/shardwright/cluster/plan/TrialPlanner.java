@@ -32,6 +32,8 @@ final class TrialPlanner {
     /** A cause outside of Kubernetes, such as a missing image, can end without a sign. */
     private static final Duration REPEATED = Duration.ofMinutes(15);
 
+    private static final String RESTART_TRIGGER = "spec.update.restartTrigger";
+
     private final ElasticCluster cluster;
     private final Observation seen;
     private final NodePool pool;
@@ -242,7 +244,11 @@ final class TrialPlanner {
         return record.withStarted(runningRevisions());
     }
 
+    /** Whether a node runs with a template that differs only in this field. */
     private boolean onlyRestartIsTriggered() {
-        return false; // TRIGGER
+        return nodes.stream()
+                .filter(node -> node.condition().state() == NodeCondition.State.Member)
+                .map(NodeView::changes)
+                .anyMatch(changes -> changes.size() == 1 && changes.getFirst().path().equals(RESTART_TRIGGER));
     }
 }
