@@ -8,14 +8,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Gives the commands in the output of a takeover to a shell, as a user does. */
 final class Pasted {
-    /** In place of the two programs, functions print the words that these would get. */
+    /** The variable ELASTIC_PASSWORD of each pod has this value. */
+    static final String PASSWORD_OF_PODS = "a \"b\" $c 'd' \\";
+
+    /** In place of the two programs, functions print the words that these would get. The shell stands in for a pod. */
     private static final String PROGRAMS = """
             show() { for word in "$@"; do printf '%s\\037' "$word"; done >&2; echo >&2; }
-            kubectl() { show kubectl "$@"; }
+            kubectl() {
+              show kubectl "$@"
+              while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
+              if [ $# -gt 0 ]; then shift; "$@"; fi
+            }
             java() { show java "$@"; }
             """;
 
@@ -31,8 +37,7 @@ final class Pasted {
         assertThat(output.lines().filter(line -> !line.startsWith("  ")))
                 .noneMatch(line -> line.contains("kubectl -") || line.contains("takeover -n"));
         for (String command : commands(output)) {
-            assertThat(shell(PROGRAMS + command, Map.of()).lines()).as(command).isNotEmpty().allSatisfy(call -> {
-                List<String> words = List.of(call.substring(0, call.length() - 1).split("\037", -1));
+            assertThat(calls(command)).as(command).isNotEmpty().allSatisfy(words -> {
                 assertThat(words).containsSequence(connection).noneMatch(word -> word.matches("[A-Z]+|.*=[A-Z]+"));
                 if (words.getFirst().equals("java")) {
                     assertParses(words.subList(words.indexOf("takeover"), words.size()));
@@ -48,11 +53,17 @@ final class Pasted {
         assertThat(CommandRun.of(invalid.toArray(String[]::new)).errors()).contains("is not the name of a namespace");
     }
 
-    /** Runs a script that must succeed, and returns what it has printed. */
-    static String shell(String script, Map<String, String> environment) {
+    /** Returns the words of each program that a command starts. */
+    static List<List<String>> calls(String command) {
+        return shell(PROGRAMS + command).lines()
+                .map(call -> List.of(call.substring(0, call.length() - 1).split("\037", -1)))
+                .toList();
+    }
+
+    private static String shell(String script) {
         try {
             ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
-            builder.environment().putAll(environment);
+            builder.environment().put("ELASTIC_PASSWORD", PASSWORD_OF_PODS);
             Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
             assertThat(process.waitFor()).as(script + ": " + output).isZero();

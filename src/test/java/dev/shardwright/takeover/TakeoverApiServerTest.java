@@ -7,16 +7,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.command.CommandRun;
 import dev.shardwright.operator.Main;
+import dev.shardwright.takeover.TakeoverRequest.Goal;
+import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.objects.Data;
+import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
+import dev.shardwright.takeover.objects.Metadata;
+import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.TakeoverRecord;
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +140,98 @@ class TakeoverApiServerTest {
                         "Nothing was changed")
                 .doesNotContain("refuses the ElasticCluster", "io.fabric8", "LogManager", "Unsafe", "\tat ");
         assertThat(kubernetes.list(Kind.CLUSTER)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("a kind that is not installed has no objects, also for a user who may not list it")
+    void forbiddenKinds() {
+        try (KubernetesClient nobody = server.clientAs(namespace, "default")) {
+            ClientKubernetes limited = new ClientKubernetes(nobody, namespace);
+            assertThat(limited.list(Kind.ECK_POLICY)).isEmpty();
+            for (Kind<?> kind : List.of(Kind.DEPLOYMENT, Kind.SECRET, Kind.KIBANA)) {
+                assertThatThrownBy(() -> limited.list(kind))
+                        .isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isForbidden()).isTrue());
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("it finds the last warning of an object")
+    void lastWarning() {
+        kubernetes.write(Data.newSecret("object", Map.of()));
+        Secret object = kubernetes.get(Kind.SECRET, "object").orElseThrow();
+        assertThat(kubernetes.lastWarning(object)).isEmpty();
+        Map.of("2", "Warning", "1", "Warning", "3", "Normal").forEach((second, type) -> server.client().resource(new EventBuilder()
+                        .withNewMetadata().withName("event-" + second).withNamespace(namespace).endMetadata()
+                        .withNewInvolvedObject().withNamespace(namespace).withUid(Metadata.uid(object)).endInvolvedObject()
+                        .withType(type).withReason("Failed").withMessage("at " + second)
+                        .withLastTimestamp("2026-01-01T00:00:0" + second + "Z")
+                        .build())
+                .create());
+        assertThat(kubernetes.lastWarning(object)).contains("Failed, at 2");
+    }
+
+    @Test
+    @DisplayName("--finish removes a release, and a second run changes nothing")
+    void finishes() {
+        World world = FinishTest.takenOver(Fixture.ELASTIC_CHART);
+        Fixture.ELASTIC_CHART.objects().stream()
+                .filter(object -> object.kind() != Kind.SECRET)
+                .forEach(object -> kubernetes.write(object.typed()));
+        server.kubectl("scale", "statefulset", "elasticsearch-master", "-n", namespace, "--replicas=0");
+        Stream.of(Kind.SECRET, Kind.CLUSTER, Kind.CLAIM, Kind.CONFIG_MAP)
+                .flatMap(kind -> world.api.all(kind).stream())
+                .filter(object -> object.kind() != Kind.CONFIG_MAP || object.labels().containsKey(TakeoverRecord.LABEL))
+                .forEach(object -> kubernetes.write(Json.asWritten(object.with(json -> {
+                            json.remove("status");
+                            json.withObject("/metadata").retain("name", "labels");
+                            if (object.kind() == Kind.CLAIM) {
+                                json.withObject("/spec").putArray("accessModes").add("ReadWriteOnce");
+                            }
+                        })
+                        .json())));
+        String[] finish = {"takeover", "--finish", "--kubeconfig", kubeconfig, "-n", namespace, "--timeout", "1s"};
+
+        // No controller removes the finalizer that protects a claim.
+        CommandRun held = CommandRun.of(finish);
+        assertThat(held.exitCode()).as(held::toString).isEqualTo(3);
+        assertThat(held.errors()).contains("No progress for 1 seconds", "kubernetes.io/pvc-protection");
+        kubernetes.list(Kind.CLAIM).forEach(claim -> kubernetes.write(Edits.copy(claim, copy -> copy.getMetadata().getFinalizers().clear())));
+        CommandRun done = CommandRun.of(finish);
+        assertThat(done.exitCode()).as(done::toString).isZero();
+
+        assertThat(kubernetes.list(Kind.STATEFUL_SET)).isEmpty();
+        assertThat(kubernetes.list(Kind.BUDGET)).isEmpty();
+        assertThat(kubernetes.list(Kind.CLAIM)).hasSize(3).allMatch(claim -> Metadata.name(claim).startsWith("data-"));
+        assertThat(kubernetes.list(Kind.SERVICE)).hasSize(2);
+        assertThat(kubernetes.helmRecords("logs")).isEmpty();
+        assertThat(kubernetes.helmRecords("other")).hasSize(1);
+        assertThat(CommandRun.of(finish).output()).hasLineCount(1).contains("The old cluster is removed");
+    }
+
+    @Test
+    @DisplayName("the printed commands keep a Secret of ECK, and put a pod's password back")
+    void pastedCommandsWork() {
+        World chart = new World(Fixture.ELASTIC_CHART, false, 1);
+        chart.api.all(Kind.POD).forEach(pod -> chart.passwords.put(pod.name(), "of the pods"));
+        chart.forwards();
+        World eck = FinishTest.takenOver(Fixture.ECK);
+        String used = "shop-es-transport-certs-public";
+        eck.api.edit(Kind.CLUSTER, "shop", json -> json.withObject("/spec/http/tls").put("secretName", used));
+        eck.run(Mode.RUN, Goal.FINISH);
+        String credentials = "elasticsearch-master-credentials";
+        kubernetes.write(Data.newSecret(credentials, Map.of()));
+        kubernetes.write(Data.newSecret(used, eck.api.require(Kind.SECRET, used).labels()));
+
+        for (String command : Pasted.commands(chart.output() + eck.output())) {
+            List<String> words = new ArrayList<>(Pasted.calls(command).getLast());
+            words.set(words.indexOf(Fixture.NAMESPACE), namespace);
+            assertThat(server.kubectl(words.stream().skip(1).toArray(String[]::new)).exitCode()).as(command).isZero();
+        }
+        assertThat(Data.text(kubernetes.get(Kind.SECRET, credentials).orElseThrow(), "password")).contains(Pasted.PASSWORD_OF_PODS);
+        assertThat(Metadata.labels(kubernetes.get(Kind.SECRET, used).orElseThrow()).keySet())
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(Cleanup.OWNER_LABELS_OF_ECK);
     }
 
     @Test
