@@ -36,7 +36,8 @@ public final class Shards {
         if (place.matches("-|[!<].+")) {
             History history = new History(
                     place.startsWith("!") ? Set.of(place.substring(1)) : Set.of(),
-                    place.startsWith("<") ? Optional.of(place.substring(1)) : Optional.empty());
+                    place.startsWith("<") ? Optional.of(place.substring(1)) : Optional.empty(),
+                    place.startsWith("!") ? Optional.of(Fixtures.NOW.minusSeconds(60)) : Optional.empty());
             return new ShardCopy(
                     index, shard, primary, State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty(), history);
         }

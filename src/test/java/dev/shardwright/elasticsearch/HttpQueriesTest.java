@@ -52,7 +52,8 @@ class HttpQueriesTest extends OneServerTest {
                 "$0\"failed_nodes\":[\"vcePIDiyS0u\",\"gone\"],\"last_node\":\"vcePIDiyS0u\",");
 
         assertThat(answer(failed, HttpElasticsearch::state).shards().getLast().history())
-                .isEqualTo(new ShardCopy.History(Set.of("a1"), Optional.of("a1")));
+                .extracting(ShardCopy.History::failedOn, ShardCopy.History::lastNode)
+                .containsExactly(Set.of("a1"), Optional.of("a1"));
     }
 
     @Test

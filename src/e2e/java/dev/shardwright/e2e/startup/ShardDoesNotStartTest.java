@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.startup;
 
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
+import static dev.shardwright.e2e.harness.Changes.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -10,39 +11,51 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stalled begins with the error of a shard that Elasticsearch has given up. */
+/** Stalled begins with the error of a shard that Elasticsearch has given up, and a revert does not wait for this shard. */
 @EndToEnd
 @DisplayName("A shard does not start")
 @Tag("full")
 class ShardDoesNotStartTest {
-    @Test
-    @DisplayName("the file of an analyzer moves: the file is named, and after the revert the rule to ignore")
-    void fileOfAnAnalyzerIsMissing(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("shard");
-        namespace.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: words}\ndata: {stop.txt: the}");
-        Cluster cluster = namespace.apply(mountedAt("analysis")).awaitSettled(A_FEW_NODES);
-        cluster.elastic().send("PUT", "/books", """
-                {"settings": {"number_of_replicas": 0,
-                  "analysis": {"analyzer": {"a": {"type": "standard", "stopwords_path": "analysis/stop.txt"}}}}}""");
+    private static final int DOCUMENTS = 10;
 
-        namespace.apply(mountedAt("words"));
+    @ParameterizedTest(name = "{0} nodes")
+    @ValueSource(ints = {1, 2})
+    @DisplayName("the file of an analyzer moves: the file is named, and the revert restarts only the changed node:")
+    void fileOfAnAnalyzerIsMissing(int nodes, TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("shard-" + nodes);
+        namespace.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: words}\ndata: {stop.txt: the}");
+        Cluster cluster = namespace.apply(mountedAt("analysis", nodes)).awaitSettled(A_FEW_NODES);
+        cluster.elastic().send("PUT", "/books", """
+                {"settings": {"number_of_replicas": %d,
+                  "analysis": {"analyzer": {"a": {"type": "standard", "stopwords_path": "analysis/stop.txt"}}}}}""".formatted(nodes - 1));
+        cluster.elastic().index("books", DOCUMENTS);
+        cluster.elastic().awaitGreen(nodes, A_FEW_NODES);
+        Map<String, String> before = cluster.incarnations();
+
+        namespace.apply(mountedAt("words", nodes));
         Condition stalled = cluster.await("Stalled", "True", A_FEW_NODES);
         assertThat(stalled.getReason()).isEqualTo("ShardsNotAllocated");
         assertThat(stalled.getMessage())
                 .startsWith("books[0] cannot start: IOException while reading stopwords_path:"
                         + " /usr/share/elasticsearch/config/analysis/stop.txt (no such file). ");
 
-        namespace.apply(mountedAt("analysis"));
-        cluster.awaitStalledMessage("ignoreRules: [ClusterNotHealthy]", A_FEW_NODES);
+        namespace.apply(mountedAt("analysis", nodes));
+        cluster.awaitSettled(A_FEW_NODES).elastic().awaitGreen(nodes, A_FEW_NODES);
+
+        assertThat(cluster.elastic().count("books")).isEqualTo(DOCUMENTS);
+        assertThat(cluster.incarnations().values()).filteredOn(before::containsValue).hasSize(nodes - 1);
+        namespace.delete();
     }
 
-    private static ClusterManifest mountedAt(String directory) {
-        return ClusterManifest.load("single").putInPool("node", "podTemplate", """
+    private static ClusterManifest mountedAt(String directory, int nodes) {
+        return replicas(ClusterManifest.load("single"), "node", nodes).putInPool("node", "podTemplate", """
                 spec:
                   volumes: [{name: words, configMap: {name: words}}]
                   containers:

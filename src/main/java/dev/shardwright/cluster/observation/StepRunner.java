@@ -107,6 +107,7 @@ final class StepRunner {
                         : "Keeping copies of a shard on different hosts";
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
+            case ElasticsearchStep.RetryFailedShards retry -> "Retrying failed shards";
             case ElasticsearchStep.RegisterRestart restart -> "Registering a restart";
             case ElasticsearchStep.RegisterRemoval removal -> "Registering a removal";
             case ElasticsearchStep.ForgetShutdown forget -> "Removing the registration of a shutdown";

@@ -1,7 +1,10 @@
 package dev.shardwright.cluster.plan;
 
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +37,22 @@ final class DamageRule {
                         .filter(pod -> version.equals(Observation.versionOf(pod.getMetadata())))
                         .isPresent()
                 && isRepairedByRestart(node, s);
+    }
+
+    /**
+     * After five failures, older versions do not try a copy again, even if its node comes back with the correction. If it
+     * fails again, its failure is newer than the pod, so this happens once for each pod.
+     */
+    static List<ElasticsearchStep> retry(PlanContext s) {
+        boolean isDue = s.nodes().stream().filter(NodeView::isUp).anyMatch(node -> s.shards().missingFrom(node.name()).stream()
+                .anyMatch(copy -> hasFailedInEarlierPod(copy, node)));
+        return isDue ? List.of(new ElasticsearchStep.RetryFailedShards()) : List.of();
+    }
+
+    private static boolean hasFailedInEarlierPod(ShardCopy copy, NodeView node) {
+        Instant created = Timestamps.created(node.pod().orElseThrow());
+        return copy.history().failedOn().contains(node.name())
+                && copy.history().failedAt().filter(created::isAfter).isPresent();
     }
 
     static boolean keepsPrimaryFromStarting(NodeView node, PlanContext s) {

@@ -79,6 +79,9 @@ public interface ElasticsearchApi extends StateApi {
     /** Removes all voting exclusions, also those that the operator did not make. */
     Reply<Outcome<Done>> clearVotingExclusions();
 
+    /** Lets Elasticsearch try again to start the shard copies that it has given up. */
+    Reply<Outcome<Done>> retryFailedShards();
+
     /** Registers that a node is about to restart, so that Elasticsearch waits before it allocates its shards again. */
     Reply<Outcome<Done>> registerRestart(String nodeId, String reason);
 

@@ -75,6 +75,14 @@ public sealed interface ElasticsearchStep {
         }
     }
 
+    /** Starts shard copies again that have failed too often. */
+    record RetryFailedShards() implements ElasticsearchStep {
+        @Override
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
+            return api.retryFailedShards();
+        }
+    }
+
     record RegisterRestart(String nodeId, String reason) implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {

@@ -235,6 +235,14 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
         return change(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
     }
 
+    /** Without a metric, versions before 9 answer with the whole routing table. */
+    @Override
+    public Reply<Outcome<Done>> retryFailedShards() {
+        return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+                .reroute(request -> request.retryFailed(true).metric("version"))
+                .acknowledged()));
+    }
+
     @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change(ShutdownRequests.restart(nodeId, reason));

@@ -12,6 +12,8 @@ import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.History;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 @JsonDeserialize(using = PolledShards.Reader.class)
 record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
     /** The fields that are read. They are a third of the table. */
-    static final String FILTER = Stream.of("state", "primary", "node", "relocating_node", "unassigned_info.failed_nodes", "unassigned_info.last_node")
+    static final String FILTER = Stream.of("state", "primary", "node", "relocating_node", "unassigned_info.at", "unassigned_info.failed_nodes", "unassigned_info.last_node")
             .map(field -> "routing_table.indices.*.shards.*." + field)
             .collect(Collectors.joining(","));
 
@@ -85,7 +87,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                 copy.history().failedOn().stream()
                         .flatMap(id -> name.apply(id).stream())
                         .collect(Collectors.toUnmodifiableSet()),
-                copy.history().lastNode().flatMap(name));
+                copy.history().lastNode().flatMap(name),
+                copy.history().failedAt());
     }
 
     static final class Reader extends JsonDeserializer<PolledShards> {
@@ -210,7 +213,16 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
         private static History history(JsonNode info) {
             return new History(
                     info.path("failed_nodes").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                    Optional.ofNullable(info.path("last_node").textValue()));
+                    Optional.ofNullable(info.path("last_node").textValue()),
+                    info.has("failed_nodes") ? time(info.path("at").asText()) : Optional.empty());
+        }
+
+        private static Optional<Instant> time(String text) {
+            try {
+                return Optional.of(Instant.parse(text));
+            } catch (DateTimeParseException e) {
+                return Optional.empty();
+            }
         }
 
         /** The field is null if a shard has no such node. */

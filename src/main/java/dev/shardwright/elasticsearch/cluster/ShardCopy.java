@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +42,10 @@ public record ShardCopy(
      *
      * @param failedOn the nodes on which it has failed to start
      * @param lastNode the node that had it last. Version 7 does not report it
+     * @param failedAt when it has last failed, by the clock of the elected master
      */
-    public record History(Set<String> failedOn, Optional<String> lastNode) {
-        public static final History NONE = new History(Set.of(), Optional.empty());
+    public record History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt) {
+        public static final History NONE = new History(Set.of(), Optional.empty(), Optional.empty());
 
         public List<String> nodes() {
             return Stream.concat(failedOn.stream(), lastNode.stream()).distinct().toList();

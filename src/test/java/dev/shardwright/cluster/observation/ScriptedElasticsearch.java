@@ -201,6 +201,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     }
 
     @Override
+    public Reply<Outcome<Done>> retryFailedShards() {
+        return change("retry", () -> {});
+    }
+
+    @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change("register", () -> {});
     }

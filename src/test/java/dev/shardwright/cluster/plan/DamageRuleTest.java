@@ -2,8 +2,10 @@ package dev.shardwright.cluster.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,16 @@ class DamageRuleTest {
 
         assertThat(scene.blockedBy("es-data-1")).contains(NodeRule.OnlyCopyOfShard);
         assertThat(scene.replaced()).isEmpty();
+    }
+
+    @Test
+    void aCopyIsTriedAgainOnlyIfItHasFailedBeforeThePodWasCreated() {
+        Scene scene = threeDataNodes("w/0: es-data-0 !es-data-1").current("es-data-1");
+        assertThat(scene.steps()).isEmpty();
+
+        scene.pod("es-data-1", pod -> pod.createdAt(Fixtures.NOW.minusSeconds(30).toString())
+                .ready());
+        assertThat(scene.steps()).containsExactly(new ElasticsearchStep.RetryFailedShards());
     }
 
     @Test

@@ -92,7 +92,8 @@ final class Answers {
                                 c.state(),
                                 c.node().map(EsNode::name),
                                 c.target().map(EsNode::name),
-                                c.isActive() ? Optional.of(s.index().shardBytes()) : Optional.empty())))
+                                c.isActive() ? Optional.of(s.index().shardBytes()) : Optional.empty(),
+                                c.history())))
                 .toList();
     }
 
@@ -145,6 +146,9 @@ final class Answers {
 
     private AllocationExplanation explain(Shard shard, Copy copy) {
         String name = shard.index().name() + "[" + shard.number() + "]";
+        if (copy.isGivenUp()) {
+            return new AllocationExplanation(name, "no", "", Map.of("max_retry", "5 attempts"), "a file is missing");
+        }
         if (copy.isPrimary() && !copy.isAssigned() && !shard.inSync().isEmpty()) {
             return new AllocationExplanation(
                     name, "no_valid_shard_copy", "no node has a copy that is in sync", Map.of());

@@ -1,10 +1,16 @@
 package dev.shardwright.simulation.elasticsearch;
 
+import dev.shardwright.elasticsearch.cluster.ShardCopy.History;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** One shard copy, with its node and its state. */
 public final class Copy {
+    private static final int MOST_FAILURES = 5;
+
     private boolean primary;
     private State state = State.UNASSIGNED;
     private Optional<EsNode> node = Optional.empty();
@@ -13,6 +19,8 @@ public final class Copy {
     private int targetAllocation;
     private long delayedUntil;
     private int round;
+    private History history = History.NONE;
+    private int failures;
 
     Copy(boolean primary) {
         this.primary = primary;
@@ -84,7 +92,32 @@ public final class Copy {
         round++;
     }
 
+    /** Where it was before; nothing while it is assigned. */
+    History history() {
+        return isAssigned() ? History.NONE : history;
+    }
+
+    /** Whether Elasticsearch no longer tries to start it. */
+    boolean isGivenUp() {
+        return failures >= MOST_FAILURES;
+    }
+
+    /** Its node cannot open it. */
+    void fail(Instant now) {
+        Set<String> failedOn = new TreeSet<>(history.failedOn());
+        failedOn.add(node.orElseThrow().name());
+        lose(0);
+        history = new History(failedOn, history.lastNode(), Optional.of(now));
+        failures++;
+    }
+
+    void forgetFailures() {
+        history = new History(Set.of(), history.lastNode(), Optional.empty());
+        failures = 0;
+    }
+
     void started() {
+        forgetFailures();
         state = State.STARTED;
         round++;
     }
@@ -111,6 +144,8 @@ public final class Copy {
     }
 
     void lose(long delayed) {
+        Optional<String> last = node.filter(holder -> holder.version().major() > 7).map(EsNode::name);
+        history = new History(history.failedOn(), last, history.failedAt());
         state = State.UNASSIGNED;
         node = Optional.empty();
         target = Optional.empty();

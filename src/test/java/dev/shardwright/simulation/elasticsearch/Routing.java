@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** The routing table. Assigns, recovers, promotes, relocates and balances shard copies as the elected master does. */
 public final class Routing {
@@ -30,6 +31,7 @@ public final class Routing {
     private final List<Shard> shards = new ArrayList<>();
     private final Registrations registrations;
     private int allocations;
+    private BiPredicate<EsNode, Index> cannotOpen = (node, index) -> false;
 
     Routing(VirtualClock clock, SeededRandom random, Trace trace, SimElasticsearch cluster) {
         this.clock = clock;
@@ -48,6 +50,25 @@ public final class Routing {
             shards.add(shard);
         });
         cluster.touched();
+    }
+
+    /** From now on, copies fail on some nodes, as they do if a file or a plugin of their index is missing. */
+    public void failWhere(BiPredicate<EsNode, Index> fails) {
+        cannotOpen = fails;
+    }
+
+    /** The nodes on which an unassigned copy has failed, or that had it last. */
+    public List<String> nodesOfMissingCopies() {
+        return shards.stream()
+                .flatMap(s -> s.copies().stream())
+                .filter(c -> !c.isAssigned())
+                .flatMap(c -> c.history().nodes().stream())
+                .toList();
+    }
+
+    /** Only a request ends a failure, as in the versions that do not try again when a node joins. */
+    void retryFailed() {
+        shards.forEach(s -> s.copies().forEach(Copy::forgetFailures));
     }
 
     public List<Index> indices() {
@@ -173,6 +194,9 @@ public final class Routing {
     }
 
     private void assignPrimary(Shard shard, Copy copy) {
+        if (copy.isGivenUp()) {
+            return;
+        }
         boolean fresh = shard.inSync().isEmpty();
         Optional<EsNode> holder = fresh ? best(shard, copy) : holder(shard);
         holder.ifPresent(node -> {
@@ -180,6 +204,9 @@ public final class Routing {
                     node,
                     fresh ? ++allocations : node.volume().copies().get(shard).allocation());
             later(copy, 200, 1_500, () -> {
+                if (fails(shard, copy, node)) {
+                    return;
+                }
                 if (fresh) {
                     shard.inSync().add(copy.allocation());
                     node.volume().copies().put(shard, new Volume.Local(copy.allocation(), 0));
@@ -198,7 +225,19 @@ public final class Routing {
                 .findFirst();
     }
 
+    private boolean fails(Shard shard, Copy copy, EsNode node) {
+        boolean fails = cannotOpen.test(node, shard.index());
+        if (fails) {
+            trace.log("elasticsearch", shard, " fails on ", node);
+            copy.fail(clock.instant());
+        }
+        return fails;
+    }
+
     private void assignReplica(Shard shard, Copy copy) {
+        if (copy.isGivenUp()) {
+            return;
+        }
         Optional<EsNode> known = dataNodes().stream()
                 .filter(n -> n.volume().copies().containsKey(shard) && hasRoom(n))
                 .filter(n -> allocation.allows(shard, copy, n, this))
@@ -215,6 +254,9 @@ public final class Routing {
                     // The recovery is cancelled when the master detects that the primary is gone.
                     return;
                 }
+                if (fails(shard, copy, n)) {
+                    return;
+                }
                 Volume.Local old =
                         n.volume().copies().put(shard, new Volume.Local(copy.allocation(), shard.acknowledged()));
                 if (old != null) {
@@ -227,6 +269,9 @@ public final class Routing {
     }
 
     private void move(Shard shard, Copy copy, EsNode to) {
+        if (cannotOpen.test(to, shard.index())) {
+            return;
+        }
         EsNode from = copy.node().orElseThrow();
         copy.relocate(to, ++allocations);
         later(copy, 800, 8_000, () -> {

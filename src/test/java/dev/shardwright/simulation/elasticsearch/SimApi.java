@@ -259,6 +259,14 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
+    public Reply<Outcome<Done>> retryFailedShards() {
+        return change("retry failed shards", () -> {
+            cluster.routing().retryFailed();
+            return true;
+        });
+    }
+
+    @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change("register restart of " + nodeId, () -> register(nodeId, "restart", reason));
     }

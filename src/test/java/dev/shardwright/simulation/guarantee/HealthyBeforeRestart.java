@@ -7,15 +7,17 @@ import java.util.Optional;
 
 /**
  * Guarantee 5: no member is restarted while a shard is missing or recovering, unless no node could take it or the user
- * has overridden the rule.
+ * has overridden the rule. See also {@link MissingCopies}.
  */
 final class HealthyBeforeRestart implements Guarantee {
+    private final MissingCopies missing = new MissingCopies();
     private long version = -1;
     private Optional<Shard> recovering = Optional.empty();
     private long since;
 
     @Override
     public void always(World world) {
+        missing.update(world);
         long now = world.elasticsearch().version();
         if (now == version) {
             return;
@@ -34,9 +36,12 @@ final class HealthyBeforeRestart implements Guarantee {
                 world.resource().live().getSpec().update().ignoreRules().contains(OverridableRule.ClusterNotHealthy);
         boolean known = recovering.isPresent() && world.clock().now() - since > World.MAX_FACTS_AGE;
         if (takeDown.is(TakeDown.Kind.RESTART) && known && !overridden) {
-            takeDown.nodes().stream().flatMap(n -> world.member(n).stream()).forEach(n -> {
-                throw broken(n, " is restarted while ", recovering.get(), " is missing or recovering");
-            });
+            takeDown.nodes().stream()
+                    .flatMap(n -> world.member(n).stream())
+                    .filter(n -> !missing.concern(n, world))
+                    .forEach(n -> {
+                        throw broken(n, " is restarted while ", recovering.get(), " is missing or recovering");
+                    });
         }
     }
 }

@@ -16,6 +16,13 @@ import java.util.stream.IntStream;
  * is upgraded to a newer version than a data node runs.
  */
 final class MastersLast implements Guarantee {
+    private final MissingCopies missing = new MissingCopies();
+
+    @Override
+    public void always(World world) {
+        missing.update(world);
+    }
+
     @Override
     public void before(World world, TakeDown takeDown) {
         if (!takeDown.is(TakeDown.Kind.RESTART) || !world.isCalm()) {
@@ -26,7 +33,9 @@ final class MastersLast implements Guarantee {
                 .map(EsNode::version)
                 .min(Comparator.naturalOrder());
         for (String node : takeDown.nodes()) {
-            boolean master = world.member(node).filter(EsNode::isMasterEligible).isPresent();
+            boolean master = world.member(node)
+                    .filter(n -> n.isMasterEligible() && !missing.concern(n, world))
+                    .isPresent();
             if (master && world.isSpecSettled()) {
                 outdated(world).ifPresent(other -> {
                     throw broken(node, " is restarted before ", other, ", which is not a master");
