@@ -68,6 +68,15 @@ final class IncidentStory {
         });
     }
 
+    /** Runs a story with this plot, and with the cluster and the faults of a seed. */
+    static Simulation.Result run(long seed, boolean traced, Incident.Plot plot) {
+        IncidentStory story = new IncidentStory(seed, ReconciliationFactory.REAL, traced);
+        return Simulation.Result.of(story.world, () -> {
+            plot.run(story);
+            story.loop.end();
+        });
+    }
+
     ElasticClusterSpec spec() {
         return world.resource().live().getSpec();
     }

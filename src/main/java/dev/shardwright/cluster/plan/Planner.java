@@ -89,6 +89,7 @@ public final class Planner {
             steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());
             steps.addAll(ShutdownPlanner.restarts(s, nodes));
+            steps.addAll(DamageRule.retry(s));
         }
         if (!paused && !s.takesOver()) {
             steps.addAll(MoveRegistration.additions(s, nodes));
