@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kibana.plan.KeysRule;
+import dev.shardwright.kubernetes.apply.ServerSideApply;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -116,6 +118,34 @@ class KibanaApiServerTest extends OperatorTest {
         patiently().untilAsserted(() -> assertThat(secret("kb-encryption-keys").getData())
                 .as("the running pods have them")
                 .isEqualTo(keys));
+    }
+
+        @Test
+    void secretOfAnotherOperatorsKibanaWithTheSameNameIsTaken() {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withNamespace(namespace)
+                        .withName("kb-kibana-user")
+                        .addNewOwnerReference()
+                        .withApiVersion("kibana.k8s.elastic.co/v1")
+                        .withKind("Kibana")
+                        .withName("kb")
+                        .withUid("11111111-1111-1111-1111-111111111111")
+                        .endOwnerReference()
+                        .endMetadata()
+                        .build())
+                .create();
+        client.resource(kibana("clusterRef: {name: search}")).create();
+
+        becomes("Stalled", "True NameTaken");
+        assertThat(condition("Stalled").getMessage())
+                .contains("belongs to Kibana kb of kibana.k8s.elastic.co", "userSecretSuffix", "encryption keys")
+                .doesNotContain("delete or rename");
+
+        client.resource(live()).patch(ServerSideApply.MERGE, "{\"spec\": {\"userSecretSuffix\": \"own\"}}");
+        becomes("Stalled", "False NoActionNeeded");
+        assertThat(secret("kb-kibana-user-own").getData()).containsKeys("username", "password");
+        assertThat(secret("kb-kibana-user").getData()).isEmpty();
     }
 
     @Test
