@@ -137,12 +137,11 @@ final class ChartKibana {
         Optional<SourcePod.MountedFile> certificate = fileOf(SSL + "certificate", "tls.crt");
         Optional<SourcePod.MountedFile> key = fileOf(SSL + "key", "tls.key");
         settings.takeAll(SSL + "keystore");
-        ObjectNode tls = kibana.spec().withObject("/http/tls");
         if (!isEnabled) {
-            tls.put("disabled", true);
+            kibana.spec().withObject("/http/tls").put("disabled", true);
         } else if (certificate.isPresent() && key.isPresent()
                 && certificate.get().secretName().equals(key.get().secretName())) {
-            tls.put("secretName", certificate.get().secretName());
+            kibana.spec().withObject("/http/tls").put("secretName", certificate.get().secretName());
         } else if (!kibana.isTakenOver()) {
             pod.main().get("volumeMounts").warn(WaysOut.ISSUED_HTTP_CERTIFICATE + " of Kibana. To keep yours, put it"
                     + " into a Secret as tls.crt and tls.key, and name that in http.tls.secretName");
