@@ -69,8 +69,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                         .findFirst()
                         .map(text -> new Finding(
                                 KibanaReason.InvalidSpec,
-                                "spec.http.tls.subjectAltNames: " + text
-                                        + " is neither a host name nor an IP address: correct or remove it")));
+                                LeafRequest.notAName(text))));
     }
 
     /**

@@ -40,6 +40,7 @@ public final class Cleanup {
             }
             return Leftovers.ofOldOwner(state, state.facts().get())
                     .or(() -> releases(record, state.namespace()).stream().findFirst())
+                    .or(() -> TrustSecretSteps.allow(state))
                     .or(() -> state.namespace()
                             .get(Kind.SECRET, TakeoverRecord.keptUsers(record.cluster()))
                             .filter(users -> !RealmFiles.withoutInternal(users).equals(users))
