@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.convert.text.Documents;
+import dev.shardwright.convert.text.SyntaxException;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Preview;
 import dev.shardwright.preview.check.Previewer;
@@ -49,8 +51,7 @@ class PreviewVerdictTest {
         Map<String, ObjectNode> last = new HashMap<>();
         for (int i = 0; i < RUNS; i++) {
             String kind = generator.kind();
-            // The generator writes unpaired surrogates, which no file can contain.
-            JsonNode spec = RawResources.json(new String(RawResources.text(generator.spec(kind)).getBytes(UTF_8), UTF_8));
+            JsonNode spec = specOfFile(generator, kind);
             ObjectNode resource = resource(kind, "r" + i, spec);
             if (!create(resource)) {
                 continue;
@@ -95,6 +96,16 @@ class PreviewVerdictTest {
         }
         for (String every : List.of("15m", "14m59s", "900s", "1h30m", "0h", "1d", "")) {
             create("ElasticUser", "{clusterRef: {name: a}, roles: [a], rotateEvery: '" + every + "'}");
+        }
+    }
+
+    /** The next spec that a file can contain: not one with thousands of levels, or with half of a character. */
+    private static JsonNode specOfFile(SpecGenerator generator, String kind) {
+        String text = new String(RawResources.text(generator.spec(kind)).getBytes(UTF_8), UTF_8);
+        try {
+            return Documents.parse(text).list().getFirst();
+        } catch (SyntaxException e) {
+            return specOfFile(generator, kind);
         }
     }
 

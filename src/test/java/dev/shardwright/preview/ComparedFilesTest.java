@@ -58,6 +58,12 @@ class ComparedFilesTest {
                 arguments(cluster("paused: true"), CLUSTER, DISRUPTIVE, "earlier changes that spec.paused has held"),
                 arguments(cluster("typo: 1"), CLUSTER, DISRUPTIVE, "the old manifest is not valid"),
                 arguments(cluster("config: {node.name: a}"), CLUSTER, DISRUPTIVE, "the old manifest is not valid"),
+                arguments("", CLUSTER.replace("[data]", "[data_content]"), INVALID, "no pool has the role data_hot"),
+                arguments(
+                        CLUSTER.replace("[data]", "[data_content]"),
+                        HEAP.replace("[data]", "[data_content]"),
+                        DISRUPTIVE,
+                        "5 of 8 nodes restart"),
                 arguments("", CLUSTER, QUIET, "search: new, 8 nodes are added"),
                 arguments(CLUSTER, "", DISRUPTIVE, "search: deleted, 8 of 8 nodes are removed"),
                 arguments(cluster("volumeRetention: Delete"), "", DISRUPTIVE, "all data is deleted with the cluster"),
@@ -95,6 +101,11 @@ class ComparedFilesTest {
                 arguments(KIBANA, CLUSTER + kibana("replicas: 2, config: {a: b}"), DISRUPTIVE, "spec.config: changed"),
                 arguments(KIBANA, KIBANA.replace("9.5.3", "9.5.4"), DISRUPTIVE, "Kibana k: 2 of 2 pods restart"),
                 arguments(KIBANA, CLUSTER + kibana("version: 9.4.0"), INVALID, "has migrated the saved objects"),
+                arguments(
+                        KIBANA,
+                        KIBANA + resource("Kibana", "another", "clusterRef: {name: search}"),
+                        INVALID,
+                        "Kibana another: invalid"),
                 arguments(KIBANA, CLUSTER, DISRUPTIVE, "Kibana k: deleted, 2 of 2 pods are removed"),
                 arguments(RESTORE, RESTORE.replace("name: a", "name: b"), QUIET, "(only if it has started)"));
     }

@@ -13,6 +13,7 @@ import dev.shardwright.preview.check.Checklist;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class ManifestMistakesTest {
                 arguments(
                         cluster("config:", "  a: b", "  node.roles: [data]"),
                         "spec.config: node.roles is set by the operator"),
-                arguments(CLUSTER + "      podTemplate: {spec: {nodeSelecter: {a: b}}}\n", "nodeSelecter"),
+                arguments(CLUSTER + "      podTemplate: {spec: {nodeSelecter: {a: b}}}\n", "Did you mean nodeSelector?"),
                 arguments(cluster("image: registry.example/elasticsearch:8.19.1"), "spec.image"),
                 arguments(cluster("http: {tls: {subjectAltNames: [not a name]}}"), "neither a host name"),
                 arguments(
@@ -54,6 +55,10 @@ class ManifestMistakesTest {
                 arguments(
                         cluster("http: {tls: {secretName: t}}") + secret("t", "tls.crt: x, tls.key: y"),
                         "spec.http.tls.secretName: Secret t"),
+                arguments(
+                        resource("Kibana", "k", "external: {url: 'https://es', credentialsSecretName: a}")
+                                + secret("a", "username: elastic, password: x, url: 'https://es'"),
+                        "Kibana does not start with the user elastic"),
                 arguments(resource("Kibana", "k", OF_SEARCH + "config: {server.port: 1}"), "server.port"),
                 arguments(CLUSTER + resource("Kibana", "k", OF_SEARCH + "version: 9.6.0"), "is newer than the cluster"),
                 arguments(resource("Kibana", "k", OF_SEARCH + "version: 9.5.3, image: 'kibana:9.5.1'"), "same version"),
@@ -119,7 +124,13 @@ class ManifestMistakesTest {
 
     static List<Path> samples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("samples"))) {
-            return files.filter(file -> !file.toString().endsWith(".md")).toList();
+            List<Path> samples = new ArrayList<>();
+            for (Path file : files.toList()) {
+                if (Files.isDirectory(file) || Files.readString(file).contains("\napiVersion: shardwright.dev/")) {
+                    samples.add(file);
+                }
+            }
+            return samples;
         }
     }
 

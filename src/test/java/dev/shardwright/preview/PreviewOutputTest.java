@@ -24,7 +24,7 @@ class PreviewOutputTest {
     /** In YAML, with a line break, an escape character and a change of the direction. */
     private static final String MARKUP = "\"::x @team | `a` ``b <img src=x> [l](http://x)\\n# h \\e[31m \\u202e\"";
 
-    private static final String WITH_MARKUP = cluster(MARKUP + ": 1").replace("name: search", "name: " + MARKUP);
+    private static final String WITH_MARKUP = cluster(MARKUP.replace("\\u202e", "") + ": 1").replace("name: search", "name: " + MARKUP);
 
     @TempDir
     Path folder;

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.shardwright.api.Auth;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -356,17 +358,27 @@ public enum SpecRule {
     }
 
     private static List<Problem> secretMissing(ElasticCluster cluster, Observation seen) {
-        ElasticClusterSpec spec = cluster.getSpec();
+        Auth auth = cluster.getSpec().auth();
+        return ofSecrets(auth.users(), auth.roles(), name -> seen.userSecrets().getOrDefault(name, Optional.empty()));
+    }
+
+    /** The problems of {@link #SecretMissing} for these entries of spec.auth. */
+    public static List<Problem> ofSecrets(
+            List<SecretRef> users, List<SecretRef> roles, Function<String, Optional<Secret>> secrets) {
         List<Problem> problems = new ArrayList<>();
-        require(problems, seen, "spec.auth.users", spec.auth().users(), List.of("username", "password"));
-        require(problems, seen, "spec.auth.roles", spec.auth().roles(), List.of("roles.yml"));
+        require(problems, secrets, "spec.auth.users", users, List.of("username", "password"));
+        require(problems, secrets, "spec.auth.roles", roles, List.of("roles.yml"));
         return problems;
     }
 
     private static void require(
-            List<Problem> problems, Observation seen, String field, List<SecretRef> refs, List<String> keys) {
+            List<Problem> problems,
+            Function<String, Optional<Secret>> secrets,
+            String field,
+            List<SecretRef> refs,
+            List<String> keys) {
         for (SecretRef ref : refs) {
-            Optional<Secret> secret = seen.userSecrets().getOrDefault(ref.secretName(), Optional.empty());
+            Optional<Secret> secret = secrets.apply(ref.secretName());
             if (secret.isEmpty()) {
                 problems.add(new Problem(
                         ConditionReason.SecretMissing,

@@ -8,6 +8,7 @@ import dev.shardwright.api.SecretRef;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.SpecRule;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.ClusterDomain;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -47,9 +48,10 @@ public record SuppliedSecrets(ElasticCluster cluster, Function<String, Optional<
                 .invalid()
                 .forEach(name -> problems.add(new Problem(ConditionReason.InvalidSpec, LeafRequest.notAName(name))));
         Auth auth = cluster.getSpec().auth();
+        problems.addAll(SpecRule.ofSecrets(known(auth.users()), known(auth.roles()), secrets));
         boolean known = Stream.of(auth.users(), auth.roles(), auth.userFiles())
                 .flatMap(List::stream)
-                .allMatch(ref -> secrets.apply(ref.secretName()).isPresent());
+                .allMatch(ref -> isKnown(ref.secretName()));
         try {
             if (known) {
                 SpecUsers.of(auth, secrets);
@@ -86,6 +88,10 @@ public record SuppliedSecrets(ElasticCluster cluster, Function<String, Optional<
             problems.add(e.problem());
         }
         return problems;
+    }
+
+    private List<SecretRef> known(List<SecretRef> refs) {
+        return refs.stream().filter(ref -> isKnown(ref.secretName())).toList();
     }
 
     private boolean isKnown(String name) {

@@ -12,7 +12,6 @@ import dev.shardwright.preview.ResourceReportBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Completes the report about an ElasticCluster from its old and its new manifest. */
 record ClusterReports(Instant now) {
@@ -24,7 +23,7 @@ record ClusterReports(Instant now) {
         if (isTooLarge(files.cluster(), report)) {
             return;
         }
-        FilePlan plan = FilePlan.of(files, Optional.empty(), now);
+        FilePlan plan = FilePlan.ofNew(files, now);
         boolean isNew = report.change() == Change.NEW;
         List<Problem> problems = new ArrayList<>(plan.problems());
         problems.addAll(new SuppliedSecrets(files.cluster(), files.secrets(), now).problemsOfNewCluster());
@@ -38,12 +37,12 @@ record ClusterReports(Instant now) {
         if (isTooLarge(old.cluster(), report) || isTooLarge(files.cluster(), report)) {
             return;
         }
-        FilePlan before = FilePlan.of(old, Optional.empty(), now);
+        FilePlan before = FilePlan.ofExisting(old, now);
         if (!before.problems().isEmpty()) {
             alone(files, OldFiles.afterInvalid(report));
             return;
         }
-        FilePlan after = FilePlan.of(files, Optional.of(before), now);
+        FilePlan after = before.followedBy(files, now);
         List<Problem> problems = new ArrayList<>(after.problems());
         after.shrunk().ifPresent(problems::add);
         report.nodes(before.runningNodes())
@@ -58,7 +57,7 @@ record ClusterReports(Instant now) {
         if (isTooLarge(old.cluster(), report)) {
             return;
         }
-        FilePlan before = FilePlan.of(old, Optional.empty(), now);
+        FilePlan before = FilePlan.ofExisting(old, now);
         report.nodes(before.effective().getSpec().totalReplicas())
                 .pools(ClusterChange.all(before.effective(), Action.REMOVE, List.of()));
         if (old.cluster().getSpec().volumeRetention() == ElasticClusterSpec.VolumeRetention.Delete) {

@@ -2,6 +2,7 @@ package dev.shardwright.preview.files;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.cluster.NodeIdentities;
@@ -41,18 +42,27 @@ record FilePlan(
     private static final Set<ConditionReason> OF_SPEC =
             Set.of(ConditionReason.InvalidSpec, ConditionReason.InvalidPodTemplate);
 
-    /** @param before the plan whose result runs; empty for a new cluster */
-    static FilePlan of(FileKeystore source, Optional<FilePlan> before, Instant now) {
+    static FilePlan ofNew(FileKeystore source, Instant now) {
+        return of(source, null, RunningCluster.nothing(), Optional.empty(), now);
+    }
+
+    /** For a cluster that has formed, to which the rules for new ones do not apply. */
+    static FilePlan ofExisting(FileKeystore source, Instant now) {
+        return of(source, RunningCluster.status(source.cluster()), RunningCluster.nothing(), Optional.empty(), now);
+    }
+
+    /** The plan for another manifest, when the result of this one runs. */
+    FilePlan followedBy(FileKeystore next, Instant now) {
+        Observation running = RunningCluster.of(effective, keystore.generation());
+        return of(next, RunningCluster.status(effective), running, keystore.secret(), now);
+    }
+
+    private static FilePlan of(
+            FileKeystore source, ElasticClusterStatus status, Observation found, Optional<Secret> stored, Instant now) {
         ElasticCluster asked = new ElasticCluster();
         asked.setMetadata(source.cluster().getMetadata());
         asked.setSpec(source.cluster().getSpec());
-        Observation found = RunningCluster.nothing();
-        Optional<Secret> stored = Optional.empty();
-        if (before.isPresent()) {
-            asked.setStatus(RunningCluster.status(before.get().effective()));
-            found = RunningCluster.of(before.get().effective(), before.get().keystore().generation());
-            stored = before.get().keystore().secret();
-        }
+        asked.setStatus(status);
         EffectiveSpec.Draft draft = EffectiveSpec.draft(asked, source.repositories(), found);
         Keystore keystore = source.after(stored, found, now);
         Observation seen = found.with(keystore.generation(), Optional.empty());

@@ -20,6 +20,7 @@ import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.kibana.KibanaChange;
 import dev.shardwright.preview.kibana.KibanaState;
 import dev.shardwright.preview.schema.CrdCheck;
+import dev.shardwright.preview.schema.PodFields;
 import dev.shardwright.preview.schema.Violation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -141,6 +142,14 @@ public final class OldFiles implements Baseline {
             ofRepository(repository, after, report);
             old.ifPresent(earlier -> ofRepository((SnapshotRepository) earlier, after, report));
         }
+        List<Violation> unknown = new ArrayList<>(PodFields.unknown(manifest.json()));
+        // A field that the old manifest has too can be one of a newer Kubernetes.
+        if (old.isPresent()) {
+            unknown.removeAll(PodFields.unknown(ours.get(id).json()));
+        }
+        if (!unknown.isEmpty()) {
+            return refused(report.build(), unknown);
+        }
         if (old.isPresent() && report.change() != Change.UNCHANGED) {
             return withRefusedChanges(manifest, old.get(), report.build());
         }
@@ -154,10 +163,7 @@ public final class OldFiles implements Baseline {
         JsonNode status = ran ? RunningCluster.statusJson((ElasticCluster) old) : MissingNode.getInstance();
         List<Violation> refused = CrdCheck.ofChange(earlier.json(), status, manifest.json());
         if (!refused.isEmpty()) {
-            return ResourceReport.of(report.id(), report.change())
-                    .nodes(report.nodes())
-                    .problems(refused.stream().map(Finding::of).toList())
-                    .build();
+            return refused(report, refused);
         }
         if (old instanceof ElasticCluster) {
             return report;
@@ -167,6 +173,14 @@ public final class OldFiles implements Baseline {
             warnings.add(new Finding(later.type().name(), later.message() + " (only if it has started)"));
         }
         return ResourceReportBuilder.builder(report).warnings(warnings).build();
+    }
+
+    /** Nothing else happens to a resource that is refused. */
+    private static ResourceReport refused(ResourceReport report, List<Violation> violations) {
+        return ResourceReport.of(report.id(), report.change())
+                .nodes(report.nodes())
+                .problems(violations.stream().map(Finding::of).toList())
+                .build();
     }
 
     private ResourceReport deleted(ResourceId id, Resources after) {

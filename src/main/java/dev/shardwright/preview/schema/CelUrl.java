@@ -31,7 +31,7 @@ record CelUrl(String scheme, String hostname, String path, String query) {
         return Optional.of(new CelUrl(
                 group(parts, "scheme").toLowerCase(Locale.ROOT),
                 group(authority, "address") + group(authority, "name"),
-                withoutFragment(group(parts, "path")),
+                group(parts, "path").startsWith("/") ? withoutFragment(group(parts, "path")) : "",
                 group(parts, "path").contains("#") ? "" : withoutFragment(group(parts, "query"))));
     }
 

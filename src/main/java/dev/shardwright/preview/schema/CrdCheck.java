@@ -28,7 +28,7 @@ public final class CrdCheck {
                             ? "unknown kind. Did you mean " + similar.get() + "?"
                             : "must be one of " + String.join(", ", Kinds.names())));
         }
-        JsonNode spec = schema(resource).at("/properties/spec");
+        JsonNode spec = Kinds.schema(resource).at("/properties/spec");
         List<Violation> found = new ArrayList<>();
         if (!resource.path("apiVersion").asText().equals(Kinds.API_VERSION)) {
             found.add(Violation.invalid("apiVersion", "must be " + Kinds.API_VERSION));
@@ -44,7 +44,7 @@ public final class CrdCheck {
                         ? StructureCheck.of(resource.get("spec"), spec)
                         : List.of(Violation.invalid("spec", "is missing: add it")));
         // A rule that reads a misspelled or invalid field would report a problem that is only a consequence.
-        return found.isEmpty() ? RuleCheck.of(stored(resource), MissingNode.getInstance(), schema(resource)) : found;
+        return found.isEmpty() ? RuleCheck.of(stored(resource), MissingNode.getInstance(), Kinds.schema(resource)) : found;
     }
 
     /**
@@ -57,22 +57,18 @@ public final class CrdCheck {
         if (status.isObject()) {
             existing.set("status", status);
         }
-        return RuleCheck.of(stored(after), existing, schema(after));
+        return RuleCheck.of(stored(after), existing, Kinds.schema(after));
     }
 
     /** A valid resource as the API server stores it: with the defaults, and without nulls and a status. */
     public static ObjectNode stored(ObjectNode resource) {
         ObjectNode stored = resource.deepCopy();
         stored.remove("status");
-        Schemas.complete(stored.get("spec"), schema(resource).at("/properties/spec"));
+        Schemas.complete(stored.get("spec"), Kinds.schema(resource).at("/properties/spec"));
         ObjectNode metadata = stored.withObjectProperty("metadata");
         if (!metadata.hasNonNull("name")) {
             metadata.put("name", metadata.path("generateName").asText() + GENERATED);
         }
         return stored;
-    }
-
-    private static JsonNode schema(ObjectNode resource) {
-        return Kinds.schema(Kinds.type(resource.path("kind").asText()).orElseThrow());
     }
 }

@@ -56,6 +56,11 @@ public final class Kinds {
         return SCHEMAS.computeIfAbsent(type, Kinds::read);
     }
 
+    /** The schema for a resource of one of these kinds. */
+    static JsonNode schema(JsonNode resource) {
+        return schema(type(resource.path("kind").asText()).orElseThrow());
+    }
+
     private static JsonNode read(Class<?> type) {
         String file = "/dev/shardwright/crds/" + HasMetadata.getFullResourceName(type) + ".yaml";
         try (InputStream in = Objects.requireNonNull(Kinds.class.getResourceAsStream(file), file)) {
