@@ -1,12 +1,16 @@
 package dev.shardwright.kibana;
 
+import dev.shardwright.api.External;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.certificates.LeafRequest;
+import dev.shardwright.cluster.ClusterResources;
+import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
 import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.SettingsRule;
@@ -15,11 +19,13 @@ import dev.shardwright.kubernetes.errors.SpecProblem;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Applies the rules for a Kibana without a request, as if its cluster were healthy and its pods were ready.
@@ -57,8 +63,48 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
                 .forEach(name -> found.add(new Finding(KibanaReason.InvalidSpec, LeafRequest.notAName(name))));
         return found.stream()
                 .filter(finding -> finding.reason().isActionNeeded())
-                .map(finding -> new SpecProblem(finding.reason(), finding.message()))
+                .map(KibanaSpecCheck::problem)
                 .toList();
+    }
+
+    /** @param secrets by name; empty for a Secret that is not known */
+    public static Optional<SpecProblem> ofExternalLogin(Kibana kibana, Function<String, Optional<Secret>> secrets) {
+        Map<String, Optional<Secret>> named = new HashMap<>();
+        ExternalCluster.secrets(kibana.getSpec()).forEach(name -> named.put(name, secrets.apply(name)));
+        External external = kibana.getSpec().external();
+        if (external == null
+                || named.containsValue(Optional.<Secret>empty())
+                || ExternalCluster.problem(external).isPresent()) {
+            return Optional.empty();
+        }
+        return KibanaCluster.of(kibana, ExternalCluster.find(external, named))
+                .problem()
+                .map(KibanaSpecCheck::problem);
+    }
+
+    /**
+     * Whether a Kibana without pods may get its own encryption keys.
+     *
+     * @param all the Kibanas in its namespace
+     */
+    public static Optional<SpecProblem> ofNewKeys(Kibana kibana, List<Kibana> all) {
+        String secret = KibanaView.keysSecret(kibana);
+        Optional<String> shared = ClusterResources.ranked(all).stream()
+                .takeWhile(other -> !other.getMetadata().getName().equals(kibana.getMetadata().getName()))
+                .filter(other -> other.getSpec().sharesClusterWith(kibana.getSpec()))
+                .map(KibanaView::keysSecret)
+                .findFirst();
+        if (kibana.getSpec().encryptionKeysSecretName() != null || shared.equals(Optional.of(secret))) {
+            return Optional.empty();
+        }
+        return KeysRule.decide(secret, false, Optional.empty(), Optional.empty(), "", Optional.of(false), shared)
+                        instanceof KeysRule.Stop(Finding why)
+                ? Optional.of(problem(why))
+                : Optional.empty();
+    }
+
+    private static SpecProblem problem(Finding finding) {
+        return new SpecProblem(finding.reason(), finding.message());
     }
 
     private Optional<Finding> settings(String field, Collection<String> names) {

@@ -112,7 +112,8 @@ public final class Previewer {
 
     private ResourceReport completed(ResourceReport report, Resources resources) {
         HasMetadata resource = resources.get(report.id()).orElseThrow();
-        List<Finding> problems = new ArrayList<>(new SpecChecks(resources).problems(resource));
+        boolean exists = report.nodes() > 0 || report.change() == Change.CHANGED || report.change() == Change.UNCHANGED;
+        List<Finding> problems = new SpecChecks(resources).problems(resource, exists);
         List<Finding> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
         References.resources(resource).forEach((field, id) -> {

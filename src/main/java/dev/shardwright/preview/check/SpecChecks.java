@@ -3,6 +3,7 @@ package dev.shardwright.preview.check;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.RepositoryRef;
@@ -16,6 +17,7 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.content.ContentSpecCheck;
+import dev.shardwright.kibana.KibanaSpecCheck;
 import dev.shardwright.kubernetes.errors.SpecProblem;
 import dev.shardwright.lifecycle.LifecycleSpecCheck;
 import dev.shardwright.preview.Finding;
@@ -36,8 +38,13 @@ import java.util.Optional;
  */
 record SpecChecks(Resources resources) {
 
-    List<Finding> problems(HasMetadata resource) {
+    /** @param exists whether it is known that the resource exists already */
+    List<Finding> problems(HasMetadata resource, boolean exists) {
         List<SpecProblem> problems = new ArrayList<>(ofKind(resource));
+        if (resource instanceof Kibana kibana && !exists) {
+            KibanaSpecCheck.ofNewKeys(kibana, resources.beside(Kibana.class, kibana))
+                    .ifPresent(problems::add);
+        }
         References.clusters(resource).forEach((field, cluster) -> {
             if (cluster.external() != null) {
                 ExternalCluster.problem(cluster.external())
@@ -55,6 +62,9 @@ record SpecChecks(Resources resources) {
             case Migration migration -> invalid(MigrationSpecCheck.problem(migration));
             case IndexLifecycle lifecycle -> LifecycleSpecCheck.problems(lifecycle.getSpec());
             case ClusterContent content -> ContentSpecCheck.problems(content.getSpec());
+            case Kibana kibana ->
+                KibanaSpecCheck.ofExternalLogin(kibana, name -> resources.secret(kibana, name)).stream()
+                        .toList();
             case ElasticUser user -> user(user);
             default -> List.of();
         };
