@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -36,6 +38,7 @@ class ElasticChartTakeoverTest {
             old.upgradeRelease();
             takeover.paste(takeover.run("--dry-run"), "patch secret");
             TakeoverProcess.Result moved = takeover.succeed();
+            assertThat(moved.output()).contains("elastic (1 in the realm reserved)");
             takeover.paste(moved, "--print-resource");
             before.finish(takeover, moved);
 
