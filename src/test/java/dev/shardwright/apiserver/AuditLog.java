@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The audit log of the API server: one line for each request that it has answered. */
 public final class AuditLog {
@@ -55,18 +56,29 @@ public final class AuditLog {
 
     /** The requests of one user agent since the mark. A watch is logged when it ends. */
     public List<Call> since(long mark, String userAgent) {
+        return events(mark, userAgent).map(Call::of).toList();
+    }
+
+    /** The same requests without the reads, each as its verb and its URI, which shows whether it was a dry run. */
+    public List<String> writesSince(long mark, String userAgent) {
+        return events(mark, userAgent)
+                .filter(event -> Call.of(event).isWrite())
+                .map(event -> event.path("verb").asText() + " " + event.path("requestURI").asText())
+                .toList();
+    }
+
+    private Stream<JsonNode> events(long mark, String userAgent) {
         catchUp(size());
         return linesSince(mark).stream()
                 .filter(line -> line.contains(userAgent)) // parsing all lines as JSON is slow
                 .filter(line -> line.startsWith("{\"kind\"")) // a mark can be inside a line
-                .map(AuditLog::call)
-                .filter(call -> call.userAgent().equals(userAgent))
-                .toList();
+                .map(AuditLog::event)
+                .filter(event -> event.path("userAgent").asText().equals(userAgent));
     }
 
-    private static Call call(String line) {
+    private static JsonNode event(String line) {
         try {
-            return Call.of(JSON.readTree(line));
+            return JSON.readTree(line);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Asks the API server in dry runs whether it would create the changed pods after the existing ones are gone. A refusal
  * counts only if the StatefulSet controller would get it too. Methods throw the exception of the client if there is no answer.
  */
-final class Admission {
+public final class Admission {
     private static final int LONGEST = 700;
 
     /** Kubernetes itself checks these, in the same way for all clients. A policy or a webhook can depend on who asks. */
@@ -46,7 +46,7 @@ final class Admission {
     Optional<String> refusal(Pod changed, Optional<Pod> running, List<Replacement> all) {
         Optional<String> refusal = dryRun(changed);
         if (refusal.isPresent() && !QuotaUsage.isRefusal(refusal.get())) {
-            boolean counts = OF_KUBERNETES.matcher(refusal.get()).find()
+            boolean counts = isForAllClients(refusal.get())
                     || running.filter(this::passesAllButQuota).isPresent();
             return counts ? refusal.map(Admission::explained) : Optional.empty();
         }
@@ -55,6 +55,11 @@ final class Admission {
             shortage = dryRun(asLargeAsAll(changed, all)).flatMap(message -> QuotaUsage.shortage(message, all));
         }
         return shortage.map(Admission::explained);
+    }
+
+    /** Whether a refusal of a pod does not depend on who creates it. */
+    public static boolean isForAllClients(String refusal) {
+        return OF_KUBERNETES.matcher(refusal).find();
     }
 
     /** Whether the operator's role lacks the right to create pods, as the roles of earlier releases do. */

@@ -69,8 +69,11 @@ public final class QuotaUsage {
         return ofAll.max(ofFirst);
     }
 
-    /** Init containers run one after the other. Those that restart are sidecars, and run beside all later containers. */
-    private static BigDecimal ofPod(String name, PodSpec pod) {
+    /**
+     * How much a pod uses of a resource of a quota. Init containers run one after the other. Those that restart are
+     * sidecars, and run beside all later containers.
+     */
+    public static BigDecimal ofPod(String name, PodSpec pod) {
         if (name.equals("pods") || name.equals("count/pods")) {
             return BigDecimal.ONE;
         }

@@ -1,0 +1,169 @@
+package dev.shardwright.preview.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.actions.Admission;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.resources.NodePod;
+import dev.shardwright.cluster.resources.PoolStatefulSet;
+import dev.shardwright.cluster.resources.Revision;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.kubernetes.pods.QuotaUsage;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.live.ApiServer.DeniedException;
+import dev.shardwright.preview.live.ApiServer.Resources;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Asks whether Kubernetes accepts the pods and the volume claims that a plan needs. */
+final class AdmissionCheck {
+    private final Forecast forecast;
+    private final ApiServer api;
+    private final Findings findings;
+    private final String namespace;
+
+    AdmissionCheck(Forecast forecast, ApiServer api, Findings findings) {
+        this.forecast = forecast;
+        this.api = api;
+        this.findings = findings;
+        this.namespace = forecast.cluster().getMetadata().getNamespace();
+    }
+
+    /** The pod of each pool that starts nodes, with the defaults of admission if the API server has returned it. */
+    Map<String, PodSpec> tryPods(String registry) {
+        Map<String, PodSpec> pods = new HashMap<>();
+        for (NodePool pool : forecast.cluster().getSpec().nodePools()) {
+            boolean starts = Stream.concat(forecast.with(Intent.Create), forecast.with(Intent.Restart))
+                    .anyMatch(node -> node.pool().equals(pool.name()));
+            if (starts) {
+                Pod pod = pod(pool, registry);
+                JsonNode json = api.json(pod);
+                pods.put(
+                        pool.name(),
+                        attempt(field(pool), "its pods", Admission::isForAllClients, () -> api.tryCreate(Resources.of(Pod.class, namespace), json))
+                                .map(admitted -> api.typed(admitted, Pod.class))
+                                .orElse(pod)
+                                .getSpec());
+            }
+        }
+        return pods;
+    }
+
+    /** A storage class that cannot enlarge volumes refuses a larger claim. */
+    void tryLargerVolumes() {
+        for (NodePool pool : forecast.cluster().getSpec().nodePools()) {
+            String size = pool.storage().size();
+            JsonNode patch = api.json(Map.of("spec", Map.of("resources", Map.of("requests", Map.of("storage", size)))));
+            forecast.plan().nodes().stream()
+                    .filter(node -> node.pool().equals(pool.name()) && node.intent() != Intent.Remove)
+                    .flatMap(node -> node.view().claim().stream())
+                    .filter(claim -> VolumeClaims.capacity(claim).isPresent()
+                            && Quantities.isMore(size, VolumeClaims.requested(claim).toString()))
+                    .findFirst()
+                    .ifPresent(claim -> attempt(
+                            field(pool) + ".storage.size",
+                            "larger volumes",
+                            refusal -> true,
+                            () -> api.tryMerge(
+                                    Resources.of(PersistentVolumeClaim.class, namespace),
+                                    claim.getMetadata().getName(),
+                                    patch)));
+        }
+    }
+
+    /** Few users may read storage classes, and a claim can also be bound to a volume whose class has no object. */
+    void checkStorageClasses() {
+        for (NodePool pool : forecast.cluster().getSpec().nodePools()) {
+            String name = pool.storage().storageClassName();
+            if (name == null || name.isEmpty() || forecast.seen().statefulSet(pool.name()).isPresent()) {
+                continue;
+            }
+            try {
+                if (api.get(StorageClass.class, "", name).isEmpty()) {
+                    findings.warnings.add(new Finding(
+                            "StorageClassMissing",
+                            field(pool) + ".storage.storageClassName: there is no StorageClass " + name
+                                    + ", so Kubernetes creates no volume for its nodes: correct the name"));
+                }
+            } catch (DeniedException e) {
+                findings.unchecked.add("whether the StorageClass " + name + " exists: " + e.getMessage());
+            }
+        }
+    }
+
+    /**
+     * A dry run counts a pod in addition to the one that it replaces, so {@link Quotas} decides about the amounts.
+     *
+     * @param isCertain whether a refusal is one that a controller would get too
+     */
+    private Optional<ObjectNode> attempt(
+            String field, String what, Predicate<String> isCertain, Supplier<ObjectNode> dryRun) {
+        try {
+            return Optional.of(dryRun.get());
+        } catch (DeniedException e) {
+            findings.unchecked.add("whether Kubernetes accepts " + what + ": " + e.getMessage()
+                    + ", which a dry run needs too");
+        } catch (KubernetesClientException e) {
+            String message = Rejection.message(e).replaceFirst("^\\S+ \"[^\"]*\" is (forbidden|invalid): ", "");
+            if (!Rejection.is(e)) {
+                findings.unchecked.add("whether Kubernetes accepts " + what + ": " + message);
+            } else if (QuotaUsage.isRefusal(message)) {
+                return Optional.empty();
+            } else if (isCertain.test(Rejection.message(e))) {
+                findings.problem(ConditionReason.Rejected, field + ": Kubernetes refuses " + what + ": " + message);
+            } else {
+                findings.warning(
+                        ConditionReason.Rejected,
+                        field + ": a policy refuses " + what + " when you create them: " + message);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Pod pod(NodePool pool, String registry) {
+        ElasticCluster cluster = forecast.cluster();
+        String name = cluster.getMetadata().getName();
+        Observation seen = forecast.seen();
+        Revision revision = Revision.of(
+                cluster,
+                pool,
+                seen.secureSettings(),
+                registry,
+                digest -> seen.frozenTemplate(cluster, pool.name(), digest));
+        StatefulSet set = seen.statefulSet(pool.name())
+                .orElseGet(() -> PoolStatefulSet.of(cluster, pool, revision, 1, Optional.empty(), Optional.empty()));
+        Pod pod = NodePod.of(cluster, pool, revision, set);
+        // With a free name, the answer is the admitted pod. The owner may not exist yet.
+        pod.getMetadata().setGenerateName(pod.getMetadata().getName() + "-");
+        pod.getMetadata().setName(null);
+        pod.getMetadata().setOwnerReferences(List.of());
+        // The operator creates this account before the first pod.
+        if (Names.serviceAccount(name).equals(pod.getSpec().getServiceAccountName())
+                && seen.statefulSets().isEmpty()) {
+            pod.getSpec().setServiceAccountName("default");
+        }
+        return pod;
+    }
+
+    private static String field(NodePool pool) {
+        return "spec.nodePools[" + pool.name() + "]";
+    }
+}

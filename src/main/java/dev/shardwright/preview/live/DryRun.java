@@ -1,0 +1,152 @@
+package dev.shardwright.preview.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.errors.ApiErrors;
+import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.live.ApiServer.DeniedException;
+import dev.shardwright.preview.live.ApiServer.Resources;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One of our resources before and after its manifest is applied.
+ *
+ * @param before empty if it does not exist, or cannot be read
+ * @param after from the API server if possible; empty if it refuses the manifest
+ */
+record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optional<ObjectNode> after, Findings findings) {
+    private static final String NOT_ASKED = "whether the API server accepts it: ";
+    private static final int NAMED = 5;
+
+    boolean is(Class<? extends HasMetadata> kind) {
+        return id.kind().equals(HasMetadata.getKind(kind));
+    }
+
+    /** For a resource that is not in the files. */
+    static DryRun unchanged(ResourceId id, ObjectNode live) {
+        return new DryRun(id, Change.UNCHANGED, Optional.of(live), Optional.of(live), new Findings());
+    }
+
+    /** @param newNamespace whether the files contain its namespace */
+    static DryRun of(Manifest manifest, Resources kind, ApiServer api, boolean newNamespace) {
+        ResourceId id = manifest.id();
+        ObjectNode file = manifest.inNamespace();
+        file.remove("status");
+        Findings findings = new Findings();
+        Optional<ObjectNode> live;
+        try {
+            live = api.get(kind, id.name());
+        } catch (DeniedException e) {
+            findings.unchecked.add(NOT_ASKED + e.getMessage());
+            findings.unchecked.add("which fields of the existing resource stay or change: " + e.getMessage()
+                    + ". The preview uses only the file");
+            return new DryRun(id, Change.UNKNOWN, Optional.empty(), Optional.of(file), findings);
+        }
+        Optional<ObjectNode> after =
+                Optional.of(live.map(old -> ApplyMethod.of(old).result(old, file)).orElse(file));
+        try {
+            after = Optional.of(
+                    live.isEmpty() ? api.tryCreate(kind, withoutServerFields(file)) : update(live.get(), file, kind, api));
+        } catch (DeniedException e) {
+            findings.unchecked.add(NOT_ASKED + e.getMessage() + ", which a dry run needs too");
+        } catch (KubernetesClientException e) {
+            if (ApiErrors.isNotFound(e) && live.isEmpty()) {
+                notFound(id, Rejection.message(e), newNamespace, findings);
+            } else if (Rejection.is(e) || Rejection.isNamespaceTerminating(e)) {
+                findings.problem(ConditionReason.Rejected, refusal(Rejection.message(e)));
+                return new DryRun(id, live.isEmpty() ? Change.NEW : Change.CHANGED, live, Optional.empty(), findings);
+            } else {
+                findings.unchecked.add(NOT_ASKED + Rejection.message(e));
+            }
+        }
+        if (live.isEmpty()) {
+            return new DryRun(id, Change.NEW, live, after, findings);
+        }
+        describe(live.get(), file, after.get(), findings);
+        return new DryRun(id, isSame(live.get(), after.get()) ? Change.UNCHANGED : Change.CHANGED, live, after, findings);
+    }
+
+    private static ObjectNode update(ObjectNode live, ObjectNode file, Resources kind, ApiServer api) {
+        ApplyMethod method = ApplyMethod.of(live);
+        String name = live.at("/metadata/name").asText();
+        return method.manager().isPresent()
+                ? api.tryApply(kind, name, withoutServerFields(file), method.manager().get())
+                : api.tryMerge(kind, name, method.patch(file));
+    }
+
+    /** A manifest that was exported from a cluster has these fields. */
+    private static ObjectNode withoutServerFields(ObjectNode file) {
+        ObjectNode copy = file.deepCopy();
+        copy.withObjectProperty("metadata").remove(List.of("resourceVersion", "uid", "managedFields"));
+        return copy;
+    }
+
+    private static void notFound(ResourceId id, String message, boolean newNamespace, Findings findings) {
+        if (!message.startsWith("namespaces ")) {
+            findings.problems.add(new Finding(
+                    "CrdMissing",
+                    "Kubernetes does not know the kind " + id.kind() + ": install the operator and its CRDs first"));
+        } else if (newNamespace) {
+            findings.lacksNamespace = true;
+            findings.unchecked.add(NOT_ASKED + "the namespace " + id.namespace() + " does not exist yet");
+        } else {
+            findings.problems.add(new Finding(
+                    "NamespaceMissing",
+                    "metadata.namespace: there is no namespace " + id.namespace() + ": create it, or choose another"));
+        }
+    }
+
+    /** The manifest fits the CRD of this command, so a field that the API server does not know is a newer one. */
+    private static String refusal(String message) {
+        boolean unknown = message.contains("unknown field") || message.contains("field not declared in schema");
+        String cause = message.replaceFirst("^\\S+ \"[^\"]*\" is invalid: ", "");
+        return unknown
+                ? cause + ". The installed CRD is older than this command: upgrade the operator and its CRDs first"
+                : cause;
+    }
+
+    private static void describe(ObjectNode live, ObjectNode file, ObjectNode after, Findings findings) {
+        if (live.path("metadata").has("deletionTimestamp")) {
+            findings.blocked.add("it is being deleted: apply it again when it is gone");
+        }
+        List<String> kept = new ArrayList<>();
+        addKept("spec", live.path("spec"), file.path("spec"), after.path("spec"), kept);
+        if (!kept.isEmpty()) {
+            findings.notes.add(ShortList.of(kept, NAMED) + ": not in the file, and kept, because an apply removes only"
+                    + " the fields that it has set");
+        }
+    }
+
+    private static void addKept(String path, JsonNode live, JsonNode file, JsonNode after, List<String> kept) {
+        if (!after.isObject()) {
+            if (file.isMissingNode() && !live.isMissingNode()) {
+                kept.add(path);
+            }
+            return;
+        }
+        after.forEachEntry((name, value) -> addKept(path + "." + name, live.path(name), file.path(name), value, kept));
+    }
+
+    private static boolean isSame(ObjectNode live, ObjectNode after) {
+        return Stream.of("/spec", "/metadata/labels", "/metadata/annotations")
+                .allMatch(part -> comparable(live.at(part)).equals(comparable(after.at(part))));
+    }
+
+    /** Numbers have several types in JSON trees. The annotation of kubectl changes with the notation of the file. */
+    private static ObjectNode comparable(JsonNode part) {
+        ObjectNode copy = ApplyMethod.object(part.isObject() ? part.toString() : "{}").orElseThrow();
+        copy.remove(ApplyMethod.LAST_APPLIED);
+        return copy;
+    }
+}

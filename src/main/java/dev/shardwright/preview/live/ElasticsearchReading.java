@@ -1,0 +1,99 @@
+package dev.shardwright.preview.live;
+
+import dev.shardwright.cluster.observation.ClusterReadings;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.RunningNode;
+import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
+import dev.shardwright.cluster.plan.UpgradeRule;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFacts;
+import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
+import dev.shardwright.kubeconfig.PodLogin;
+import dev.shardwright.kubeconfig.PortForwards;
+import dev.shardwright.kubernetes.errors.Rejection;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** One poll of a cluster, with the operator's requests and user, through port-forwards. */
+public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeReading> upgrade) {
+    static final ElasticsearchReading NONE = new ElasticsearchReading(ElasticsearchFacts.NONE, Optional.empty());
+
+    /** A poll has no shards if the cluster state has changed between its requests. */
+    private static final int ATTEMPTS = 3;
+
+    static ElasticsearchReading failed(FailureKind kind, String why) {
+        return new ElasticsearchReading(failure(kind, why, Instant.now()), Optional.empty());
+    }
+
+    /**
+     * Reads what the rules need for this plan.
+     *
+     * @param target adds the credentials and the trust to the addresses of nodes
+     */
+    static ElasticsearchReading of(
+            Forecast forecast, Function<List<Endpoint>, Target> target, KubernetesClient client, ApiServer api) {
+        ObjectMeta cluster = forecast.cluster().getMetadata();
+        List<Pod> pods = RunningNode.toAsk(forecast.seen().pods());
+        try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
+            api.requirePortForward(cluster.getNamespace(), pods.getFirst().getMetadata().getName());
+            List<Endpoint> nodes = new ArrayList<>();
+            for (Pod pod : pods) {
+                RunningNode.endpointOf(cluster.getName(), pod)
+                        .map(node -> new PodLogin(node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
+                        .ifPresent(login -> nodes.addAll(forwards.to(pod, login).endpoints()));
+            }
+            return read(forecast, target.apply(nodes));
+        } catch (ApiServer.DeniedException e) {
+            return failed(FailureKind.UNREACHABLE, e.getMessage());
+        } catch (KubernetesClientException e) {
+            return failed(FailureKind.UNREACHABLE, "no port-forward to the nodes: " + Rejection.message(e));
+        }
+    }
+
+    private static ElasticsearchReading read(Forecast forecast, Target target) {
+        // This can take minutes, and the rules accept only shards that were read a moment ago.
+        Optional<UpgradeReading> upgrade = Optional.empty();
+        if (UpgradeRule.needsFacts(forecast.cluster(), forecast.seen(), forecast.plan().bootstrap())) {
+            Reply<UpgradeFacts> reply = UpgradeFactsReader.read(target);
+            upgrade = Optional.of(new UpgradeReading(Instant.now(), Instant.now(), reply));
+        }
+        ClusterReadings.Depth depth =
+                forecast.plan().needsSizes() ? ClusterReadings.Depth.SIZES : ClusterReadings.Depth.SHARDS;
+        try (HttpElasticsearch elasticsearch = new HttpElasticsearch(target)) {
+            return new ElasticsearchReading(poll(elasticsearch, depth, InstantSource.system()), upgrade);
+        }
+    }
+
+    public static ElasticsearchFacts poll(ElasticsearchApi api, ClusterReadings.Depth depth, InstantSource clock) {
+        ClusterReadings readings = new ClusterReadings(clock);
+        Optional<Reply.Failure<?>> failed = readings.read(api, depth);
+        for (int i = 1; i < ATTEMPTS && (failed.isPresent() || !hasShards(readings)); i++) {
+            failed = readings.read(api, depth);
+        }
+        return failed.map(why -> failure(why.problem(), PortForwards.withoutAddress(why.message()), clock.instant()))
+                .orElseGet(() -> new ElasticsearchFacts(readings.known(), Optional.empty()));
+    }
+
+    private static ElasticsearchFacts failure(FailureKind kind, String why, Instant now) {
+        return new ElasticsearchFacts(
+                Optional.empty(), Optional.of(new ElasticsearchFacts.PollFailure(kind, why, now, now)));
+    }
+
+    private static boolean hasShards(ClusterReadings readings) {
+        return readings.known().flatMap(ElasticsearchFacts.Known::details).isPresent();
+    }
+}

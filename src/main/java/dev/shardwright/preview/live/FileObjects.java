@@ -1,0 +1,84 @@
+package dev.shardwright.preview.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ManifestSecret;
+import dev.shardwright.preview.ResourceId;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
+import java.util.Optional;
+
+/** The objects of other kinds in the files, for one namespace. They are applied together with our resources. */
+record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer api) {
+
+    /** A Secret as it will be. Can throw a DeniedException. */
+    Optional<Secret> secret(String name) {
+        Optional<ObjectNode> file = file(Secret.class, name).flatMap(manifest -> ManifestSecret.read(manifest)
+                .map(secret -> {
+                    ObjectNode json = manifest.inNamespace();
+                    json.remove("stringData");
+                    return json.set("data", api.json(secret.getData()));
+                }));
+        return applied(Secret.class, name, file);
+    }
+
+    Optional<ConfigMap> configMap(String name) {
+        Optional<ObjectNode> file = file(ConfigMap.class, name)
+                .filter(manifest -> manifest.json().path("data").valueStream().allMatch(JsonNode::isTextual))
+                .map(Manifest::inNamespace);
+        return applied(ConfigMap.class, name, file);
+    }
+
+    /** Whether the files contain a Secret, or something that creates it. */
+    boolean mayChangeSecret(String name) {
+        return file(Secret.class, name).isPresent() || hiddenSourceOf(name).isPresent();
+    }
+
+    /** The object in the files that provides a Secret without showing its content, such as a SealedSecret. */
+    Optional<ResourceId> hiddenSourceOf(String secret) {
+        return manifests.stream()
+                .filter(manifest -> secretOf(manifest).equals(Optional.of(secret)))
+                .filter(manifest -> !manifest.id().kind().equals("Secret") || ManifestSecret.read(manifest).isEmpty())
+                .map(Manifest::id)
+                .findFirst();
+    }
+
+    static boolean mayConcernPods(Manifest manifest) {
+        return manifest.id().kind().equals("ConfigMap") || secretOf(manifest).isPresent();
+    }
+
+    /** The name of the Secret that an object is, or creates. */
+    private static Optional<String> secretOf(Manifest manifest) {
+        JsonNode json = manifest.json();
+        String name = manifest.id().name();
+        return switch (manifest.id().kind()) {
+            case "Secret", "SealedSecret" -> Optional.of(name);
+            case "ExternalSecret" -> Optional.of(json.at("/spec/target/name").asText(name));
+            case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
+            default -> Optional.empty();
+        };
+    }
+
+    private <T extends HasMetadata> Optional<T> applied(Class<T> kind, String name, Optional<ObjectNode> file) {
+        Optional<ObjectNode> before = live.json(kind, name);
+        if (file.isEmpty()) {
+            return before.map(json -> api.typed(json, kind));
+        }
+        ObjectNode old = before.orElseGet(() -> {
+            ObjectNode empty = file.get().objectNode();
+            empty.putObject("metadata").put("name", name);
+            return empty;
+        });
+        return Optional.of(api.typed(ApplyMethod.of(old).result(old, file.get()), kind));
+    }
+
+    private Optional<Manifest> file(Class<? extends HasMetadata> kind, String name) {
+        return manifests.stream()
+                .filter(manifest -> manifest.id().kind().equals(kind.getSimpleName())
+                        && manifest.id().name().equals(name))
+                .reduce((first, last) -> last);
+    }
+}

@@ -1,0 +1,253 @@
+package dev.shardwright.preview.live;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.SecureSettingsRef;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.cluster.ClusterResources;
+import dev.shardwright.cluster.actions.ClaimCheck;
+import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
+import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.files.OldFiles;
+import dev.shardwright.preview.kibana.KibanaChange;
+import dev.shardwright.preview.kibana.KibanaState;
+import dev.shardwright.preview.live.ApiServer.DeniedException;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The reports for one namespace: for each of our resources in the files, and for others whose pods the files change. */
+final class NamespacePreview {
+    private final LiveNamespace namespace;
+    private final Installation installation;
+    private final KubernetesClient client;
+    private final ApiServer api;
+    private Quotas quotas; // read when needed
+
+    NamespacePreview(LiveNamespace namespace, Installation installation, KubernetesClient client) {
+        this.namespace = namespace;
+        this.installation = installation;
+        this.client = client;
+        this.api = namespace.files().api();
+    }
+
+    List<ResourceReport> reports() {
+        List<ResourceReport> reports = new ArrayList<>();
+        List<String> denied = new ArrayList<>();
+        List<DryRun> affected = Stream.concat(
+                        namespace.others(ElasticCluster.class, denied::add).stream().filter(this::isClusterAffected),
+                        namespace.others(Kibana.class, denied::add).stream().filter(this::isKibanaAffected))
+                .toList();
+        if (!denied.isEmpty()) {
+            reports.addAll(unseenEffects(denied.getFirst()));
+        }
+        namespace.runs().forEach(run -> reports.add(report(run)));
+        affected.stream()
+                .map(this::report)
+                .filter(report -> !report.pools().isEmpty() || !report.blocked().isEmpty()
+                        || !report.problems().isEmpty() || report.change() == Change.UNKNOWN)
+                .forEach(reports::add);
+        return reports;
+    }
+
+    /** A repository in the files, or a Secret, can restart the nodes of a cluster that the user cannot find. */
+    private List<ResourceReport> unseenEffects(String denied) {
+        String unknown = "whether it restarts pods of resources that are not in the files: " + denied;
+        for (DryRun run : namespace.runs()) {
+            if (run.is(SnapshotRepository.class) && run.change() != Change.UNCHANGED) {
+                run.findings().mayRestart = true;
+                run.findings().unchecked.add(unknown);
+            }
+        }
+        return namespace.files().manifests().stream()
+                .filter(manifest -> !manifest.id().kind().equals("ConfigMap"))
+                .map(manifest -> ResourceReport.of(manifest.id(), Change.UNKNOWN)
+                        .unchecked(List.of(unknown))
+                        .build())
+                .toList();
+    }
+
+    private ResourceReport report(DryRun run) {
+        if (run.after().isEmpty()) {
+            return run.findings().report(run.id(), run.change());
+        }
+        if (run.is(ElasticCluster.class)) {
+            cluster(run);
+        } else {
+            References.check(run, namespace);
+        }
+        if (run.is(Kibana.class)) {
+            kibana(run);
+        }
+        return run.findings().report(run.id(), run.change());
+    }
+
+    private void cluster(DryRun run) {
+        Findings findings = run.findings();
+        Forecast forecast;
+        try {
+            ClusterSpec after = clusterAfter(run);
+            List<String> unreadable = Unreadable.in(after.asked());
+            if (!unreadable.isEmpty()) {
+                findings.mayRestart = true;
+                findings.unchecked.add("what happens to the nodes: this command cannot read "
+                        + String.join(", ", unreadable) + ". Use the command of the operator's version");
+                return;
+            }
+            forecast = new ClusterPreview(clusterBefore(run), after, installation, findings).run(client);
+        } catch (DeniedException e) {
+            findings.mayRestart = true;
+            findings.unchecked.add("the nodes as they run, and what blocks their change: " + e.getMessage());
+            compareSpecs(run);
+            return;
+        }
+        boolean isValid = findings.problems.isEmpty()
+                && forecast.plan().problems().stream().noneMatch(problem -> problem.reason() == ConditionReason.InvalidSpec);
+        if (isValid && !findings.lacksNamespace && !forecast.cluster().getSpec().hibernate()) {
+            checkAdmission(forecast, findings);
+        }
+    }
+
+    private void checkAdmission(Forecast forecast, Findings findings) {
+        AdmissionCheck admission = new AdmissionCheck(forecast, api, findings);
+        Map<String, PodSpec> pods = admission.tryPods(installation.registry());
+        admission.tryLargerVolumes();
+        admission.checkStorageClasses();
+        try {
+            new ClaimCheck(new ClientKubernetesApi(client), namespace.files().live())
+                    .check(forecast.cluster(), forecast.seen(), forecast.plan().pools())
+                    .values()
+                    .forEach(failure -> failure.reason()
+                            .filter(reason -> reason == ConditionReason.NameTaken)
+                            .ifPresent(reason -> findings.problem(reason, failure.message())));
+        } catch (DeniedException e) {
+            findings.unchecked.add("whether other volume claims have the names of new nodes: " + e.getMessage());
+        }
+        try {
+            if (quotas == null) {
+                quotas = new Quotas(api.objects(ResourceQuota.class, namespace.name(), ""));
+            }
+            quotas.check(forecast, pods, findings);
+        } catch (DeniedException e) {
+            findings.unchecked.add("the quotas of the namespace: " + e.getMessage());
+        }
+    }
+
+    /** As without a cluster. */
+    private void compareSpecs(DryRun run) {
+        List<Manifest> old = run.before().stream().map(this::asFile).toList();
+        OldFiles.of(old, namespace.name(), Instant.now())
+                .compare(List.of(asFile(run.after().orElseThrow())))
+                .stream()
+                .filter(report -> report.id().equals(run.id()))
+                .forEach(report -> run.findings().add(run.change() == Change.UNKNOWN
+                        ? ResourceReport.of(run.id(), run.change()).problems(report.problems()).build()
+                        : report));
+    }
+
+    private Manifest asFile(ObjectNode resource) {
+        ObjectNode file = resource.deepCopy().retain("apiVersion", "kind", "metadata", "spec");
+        file.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations");
+        return Manifest.of(file, namespace.name());
+    }
+
+    private Optional<ClusterSpec> clusterBefore(DryRun run) {
+        return namespace
+                .before(run, ElasticCluster.class)
+                .map(cluster -> new ClusterSpec(
+                        cluster,
+                        repositories(run, other -> namespace.before(other, SnapshotRepository.class)),
+                        namespace.withoutFiles()));
+    }
+
+    private ClusterSpec clusterAfter(DryRun run) {
+        return new ClusterSpec(
+                namespace.after(run, ElasticCluster.class).orElseThrow(),
+                repositories(run, other -> namespace.after(other, SnapshotRepository.class)),
+                namespace.files());
+    }
+
+    private List<SnapshotRepository> repositories(DryRun cluster, Function<DryRun, Optional<SnapshotRepository>> state) {
+        Consumer<String> denied = why -> cluster.findings().unchecked.add("the keys and identities that"
+                + " SnapshotRepositories give to the nodes: " + why + ". The preview can name restarts that do not happen");
+        return ClusterResources.ranked(namespace.known(SnapshotRepository.class, denied).stream()
+                .flatMap(run -> state.apply(run).stream())
+                .filter(repository -> new ClusterRef(cluster.id().name()).equals(repository.getSpec().clusterRef()))
+                .toList());
+    }
+
+    private boolean isClusterAffected(DryRun run) {
+        ClusterSpec after = clusterAfter(run);
+        return after.secrets().stream().anyMatch(namespace.files()::mayChangeSecret)
+                || !specs(clusterBefore(run).orElseThrow()).equals(specs(after));
+    }
+
+    private static List<SnapshotRepositorySpec> specs(ClusterSpec cluster) {
+        return cluster.repositories().stream().map(SnapshotRepository::getSpec).toList();
+    }
+
+    private boolean isKibanaAffected(DryRun run) {
+        KibanaSpec spec = namespace.after(run, Kibana.class).orElseThrow().getSpec();
+        return spec.secureSettings().stream().map(SecureSettingsRef::secretName).anyMatch(namespace.files()::mayChangeSecret)
+                || clusterOf(spec).filter(cluster -> cluster.change() != Change.UNCHANGED).isPresent();
+    }
+
+    private void kibana(DryRun run) {
+        Kibana kibana = namespace.after(run, Kibana.class).orElseThrow();
+        Optional<KibanaState> before = namespace.before(run, Kibana.class).map(old -> new KibanaState(
+                old,
+                clusterOf(old.getSpec()).flatMap(cluster -> namespace.before(cluster, ElasticCluster.class)),
+                name -> kibanaSecret(name, namespace.withoutFiles(), run.findings())));
+        KibanaState after = new KibanaState(
+                kibana,
+                clusterOf(kibana.getSpec()).flatMap(DryRun::after).map(json -> api.typed(json, ElasticCluster.class))
+                        .or(() -> before.flatMap(KibanaState::cluster)),
+                name -> kibanaSecret(name, namespace.files(), run.findings()));
+        ResourceReportBuilder report = ResourceReport.of(run.id(), run.change());
+        KibanaChange.describe(before, after, report);
+        run.findings().add(report.build());
+    }
+
+    /** Empty if it is not known. */
+    private Optional<Secret> kibanaSecret(String name, FileObjects objects, Findings findings) {
+        String why;
+        try {
+            Optional<ResourceId> source = objects.hiddenSourceOf(name);
+            if (source.isEmpty()) {
+                return objects.secret(name);
+            }
+            why = source.get() + " hides its content";
+        } catch (DeniedException e) {
+            why = e.getMessage();
+        }
+        findings.unchecked.add("the Secret " + name + ": " + why);
+        findings.mayRestart |= objects.mayChangeSecret(name);
+        return Optional.empty();
+    }
+
+    /** {@link References} reports it if the user may not list clusters. */
+    private Optional<DryRun> clusterOf(KibanaSpec kibana) {
+        return namespace.known(ElasticCluster.class, denied -> {}).stream()
+                .filter(run -> new ClusterRef(run.id().name()).equals(kibana.clusterRef()))
+                .findFirst();
+    }
+}
