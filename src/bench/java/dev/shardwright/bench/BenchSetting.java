@@ -10,6 +10,8 @@ enum BenchSetting {
     PAIRS("bench.pairs", 2),
     /** Pairs of rolling restarts in the section changes. */
     RESTARTS("bench.restarts", 5),
+    /** Pairs of changes with and without a trial. */
+    TRIALS("bench.trials", 2),
     /** Pairs of removals of a data node. */
     REMOVALS("bench.removals", 3),
     /** Seconds for which an idle green cluster is measured. */

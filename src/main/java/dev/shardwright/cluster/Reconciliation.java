@@ -54,6 +54,7 @@ public final class Reconciliation {
         // Derive the effective spec and the credentials.
         EffectiveSpec.Draft draft =
                 EffectiveSpec.draft(asked, steps.repositories().apply(asked), found);
+        state.credentials().follow(found.pods());
         Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
         ElasticCluster cluster = draft.complete(seen).cluster();

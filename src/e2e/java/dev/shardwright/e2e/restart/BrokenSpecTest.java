@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Broken spec")
 @Tag("full")
 class BrokenSpecTest {
-    private static final ClusterManifest SMALL = ClusterManifest.load("small");
+    private static final ClusterManifest SMALL = ClusterManifest.load("small").withoutTrial();
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final String NOWHERE = "{spec: {nodeSelector: {kubernetes.io/hostname: nowhere}}}";
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

@@ -93,6 +93,10 @@ class WhatRunsTest {
         ClusterManifest byId = plain.put(
                 "/image", pod.getStatus().getContainerStatuses().getFirst().getImageID());
         namespace.apply(byId.withVersion(later));
+        cluster.awaitStalledMessage("the image has Elasticsearch " + version + ", but spec.version is " + later, SOON);
+        assertThat(cluster.incarnations()).isEqualTo(before);
+
+        namespace.apply(byId.withVersion(later).withoutTrial());
         assertThat(awaitReconciling(cluster, "DiffersFromSpec", "spec.version"))
                 .startsWith("spec.version is " + later + ", but Elasticsearch " + version + " runs on single-node-0")
                 .doesNotContain("heap", "node.attr");

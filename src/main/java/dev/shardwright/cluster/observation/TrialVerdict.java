@@ -52,7 +52,9 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
             if (end.isPresent() && TrialPod.isWrongVersion(container.getName(), end.get())) {
                 return failed(pod, end.get().getMessage().strip());
             }
-            Optional<String> failure = NodeCondition.failure(pod, container);
+            Optional<String> failure = Names.CONTAINER.equals(container.getName()) && end.isPresent()
+                    ? Optional.of(new ExitCause(pod, Names.CONTAINER, end.get()).text())
+                    : NodeCondition.failure(pod, container);
             if (failure.isPresent()) {
                 return judged(pod, failure.get(), age);
             }

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
  */
 public final class CredentialsManager {
     private final CertificateChecks checks = new CertificateChecks();
+    private final RunningKeystore keystore = new RunningKeystore();
+
+    /** Takes the pods of the nodes for the next {@link #reconcile}. */
+    public void follow(List<Pod> pods) {
+        keystore.follow(pods);
+    }
 
     /**
      * The credentials of a cluster.
@@ -60,8 +67,10 @@ public final class CredentialsManager {
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         CertificateManager.Result certificates =
                 new CertificateManager(cluster, existing, userSecrets, userConfigMaps, checks, now).reconcile(loaded);
-        SecureSettings secure = SecureSettings.merge(
-                cluster, existing.apply(Names.secureSettings(name)), userSecrets, repositories, running, reload, now);
+        Optional<Secret> entries = existing.apply(Names.secureSettings(name));
+        SecureSettings secure = keystore.next(
+                SecureSettings.of(cluster, entries),
+                SecureSettings.merge(cluster, entries, userSecrets, repositories, running, reload, now));
         List<Problem> problems = new ArrayList<>(certificates.problems());
         problems.addAll(secure.problems());
         List<Problem> warnings = new ArrayList<>(certificates.warnings());

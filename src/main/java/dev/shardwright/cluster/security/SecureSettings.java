@@ -44,6 +44,9 @@ record SecureSettings(
     private static final String FIELD = "spec.secureSettings: ";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*");
 
+    /** The generation of an empty Secret whose entries were taken back before any node had them. No pod mounts it. */
+    private static final String UNUSED = "unused";
+
     /** The keystore tool creates this entry itself, and does not accept another one. */
     private static final String SEED = "keystore.seed";
 
@@ -57,12 +60,13 @@ record SecureSettings(
      */
     static SecureSettings merge(
             ElasticCluster cluster,
-            Optional<Secret> stored,
+            Optional<Secret> existing,
             Function<String, Optional<Secret>> userSecrets,
             RepositoryNeeds repositories,
             Set<String> running,
             boolean reload,
             Instant now) {
+        Optional<Secret> stored = existing.filter(SecureSettings::isInUse);
         Optional<Map<String, String>> before = stored.map(SecureSettings::data);
         Map<String, String> merged = new TreeMap<>();
         Map<String, Source> sources = new TreeMap<>();
@@ -144,6 +148,52 @@ record SecureSettings(
                 version.change(),
                 List.copyOf(warnings),
                 List.copyOf(problems));
+    }
+
+    /** What a stored Secret says. */
+    static SecureSettings of(ElasticCluster cluster, Optional<Secret> existing) {
+        Optional<Secret> stored = existing.filter(SecureSettings::isInUse);
+        Version version = Version.of(stored);
+        return new SecureSettings(
+                stored.map(secret -> secret(cluster, data(secret), version)),
+                stored.isPresent() ? OptionalInt.of(version.restart()) : OptionalInt.empty(),
+                version.change(),
+                List.of(),
+                List.of());
+    }
+
+    Map<String, String> entries() {
+        return secret.map(SecureSettings::data).orElse(Map.of());
+    }
+
+    /** The number of changes of the entries so far. */
+    int changes() {
+        return Version.of(secret).content();
+    }
+
+    /** The same entries with the generation of earlier settings. The operator cannot delete a Secret that they lacked. */
+    SecureSettings backTo(SecureSettings earlier) {
+        Optional<Secret> restored = earlier.secret.or(() -> secret.map(empty -> withGeneration(empty, UNUSED)));
+        return new SecureSettings(restored, earlier.generation, earlier.change, warnings, problems);
+    }
+
+    /** The same change, which needs new pods, with another number. */
+    SecureSettings asGeneration(int number) {
+        Optional<Secret> numbered = secret.map(merged -> withGeneration(merged, String.valueOf(number)));
+        return new SecureSettings(numbered, OptionalInt.of(number), change, warnings, problems);
+    }
+
+    private static Secret withGeneration(Secret secret, String generation) {
+        return new SecretBuilder(secret)
+                .editMetadata()
+                .addToAnnotations(Labels.GENERATION, generation)
+                .endMetadata()
+                .build();
+    }
+
+    private static boolean isInUse(Secret secret) {
+        return !data(secret).isEmpty()
+                || !Labels.annotation(secret, Labels.GENERATION).equals(Optional.of(UNUSED));
     }
 
     /**

@@ -25,7 +25,7 @@ final class Store {
     /** Created once, because hashing passwords is slow. */
     private static final List<Secret> USERS = usersOnly();
 
-    private final CredentialsManager manager = new CredentialsManager();
+    final CredentialsManager manager = new CredentialsManager();
 
     ElasticCluster cluster = Fixtures.cluster();
     Instant now = NOW;

@@ -1,0 +1,283 @@
+package dev.shardwright.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.TrialStatus;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Trials with the operator's real role, and the real admission. The test plays the kubelet. */
+@Controllers(ElasticCluster.class)
+class TrialApiServerTest extends OperatorTest {
+    private static final String SERVICE_ACCOUNT = "shardwright-operator";
+    private static final String RUNS = """
+            conditions: [{type: Ready, status: "True"}]
+            containerStatuses: [{name: elasticsearch, ready: true, state: {running: {startedAt: "2026-01-01T00:00:00Z"}}}]
+            """;
+    private static final String CRASHED = """
+            phase: Failed
+            containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 1, message: "%s"}}}]
+            """;
+
+    private String running;
+
+    @Override
+    @BeforeEach
+    void start() {
+        namespace = server.newNamespace();
+        assertThat(server.kubectl("apply", "-n", namespace, "-k", "deploy/namespaced")
+                        .output())
+                .contains("created");
+        server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", ElasticCluster.class, namespace);
+        startOperator();
+        Map<String, String> labels = new HashMap<>(Labels.ofClaim("es"));
+        labels.putAll(Map.of(Labels.POOL, "all", Labels.CLUSTER_UUID, Fixtures.UUID, Labels.MASTER_ELIGIBLE, "true"));
+        keepClaim("data-es-all-0", labels);
+        create("es", spec("4Gi", ""));
+        patiently().until(() -> statefulSet("es-all") != null);
+        report(podOf(statefulSet("es-all")), RUNS);
+        running = revision();
+        settle();
+    }
+
+    @Override
+    KubernetesClient operatorClient() {
+        return server.clientAs(namespace, SERVICE_ACCOUNT);
+    }
+
+    @Test
+    void trialPodIsSmallAndUnselectedAndItsSuccessReleasesTheTemplate() {
+        apply("{apiVersion: v1, kind: Service, metadata: {name: own}, spec: {selector: {app: search}, ports: [{port: 9200}]}}");
+        apply("""
+                {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: own},
+                 spec: {maxUnavailable: 1, selector: {matchExpressions: [{key: tier, operator: Exists}]}}}""");
+
+        update("es", spec("8Gi", "podTemplate: {metadata: {labels: {app: search, tier: hot, team: shop}}}"));
+
+        Pod trial = awaitTrialPod();
+        assertThat(trial.getMetadata().getLabels())
+                .containsOnlyKeys("team", Labels.MANAGED_BY, Labels.TRIAL_OF);
+        assertThat(trial.getSpec().getVolumes()).noneMatch(volume -> volume.getPersistentVolumeClaim() != null);
+        assertThat(trial.getSpec().getContainers().getFirst().getResources().getRequests())
+                .containsEntry("memory", new Quantity("1280Mi"));
+        settle();
+        assertThat(revision()).isEqualTo(running);
+
+        report(trial, RUNS);
+
+        patiently().untilAsserted(() -> assertThat(revision()).isNotEqualTo(running));
+        patiently().until(() -> trialPod() == null);
+    }
+
+    @Test
+    void correctedSecretStartsANewTrial() {
+        secret("options", Map.of("java", "-XX:+Wrong"));
+        String variable = "env: [{name: ES_JAVA_OPTS, valueFrom: {secretKeyRef: {name: options, key: java}}}]";
+        update("es", spec("4Gi", "podTemplate: {spec: {containers: [{name: elasticsearch, " + variable + "}]}}"));
+        report(awaitTrialPod(), CRASHED.formatted("java.lang.IllegalArgumentException: unknown setting [a]"));
+        awaitFailure("pool all: unknown setting [a]");
+        patiently().until(() -> trialPod() == null);
+
+        touch(secret("options"), 1);
+        touch(statefulSet("es-all"), 1);
+
+        awaitTrialPod();
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getReason())
+                .isNotEqualTo("TrialFailed"));
+    }
+
+    @Test
+    void limitRangeThatOnlyTheNodeExceedsFailsTheTrialUntilItIsRaised() {
+        apply("{apiVersion: v1, kind: LimitRange, metadata: {name: most}, spec: {limits: [{type: Container, max: {memory: 6Gi}}]}}");
+        awaitRefusalOfPod("7Gi", "maximum memory usage");
+
+        update("es", spec("8Gi", ""));
+
+        awaitFailure("maximum memory usage per Container is 6Gi");
+        assertThat(trialPod()).isNull();
+        update("es", spec("6Gi", ""));
+        awaitTrialPod();
+    }
+
+    @Test
+    void quotaCountsTheChangedPodsInPlaceOfTheExistingOnes() {
+        quota("9Gi");
+
+        update("es", spec("10Gi", ""));
+        awaitFailure("exceeded quota: team allows limits.memory=9Gi, and the namespace would need 10Gi");
+
+        // One more pod of this size fits beside the node, but not the two that the spec asks for.
+        update("es", spec("5Gi", "").replace("replicas: 1", "replicas: 2"));
+        awaitFailure("would need 10Gi");
+
+        // This pod does not fit beside the node, but in its place.
+        update("es", spec("9Gi", ""));
+        awaitTrialPod();
+    }
+
+    @Test
+    void changeGoesOnIfTheQuotaHasNoRoomForTheTrialPod() {
+        quota("5Gi");
+
+        update("es", spec("5Gi", ""));
+
+        awaitSkipped("Kubernetes refuses the trial pod: exceeded quota: team");
+    }
+
+    @Test
+    void changeGoesOnUnderTheRoleOfAnEarlierRelease() {
+        Role role = client.rbac().roles().inNamespace(namespace).withName(SERVICE_ACCOUNT).get();
+        role.getRules().stream()
+                .filter(rule -> rule.getResources().contains("pods"))
+                .forEach(rule -> rule.getVerbs().remove("create"));
+        client.resource(role).update();
+        patiently().untilAsserted(() -> assertThatThrownBy(
+                        () -> operatorClient().resource(pod("1Gi")).dryRun().create())
+                .hasMessageContaining("cannot create resource"));
+
+        update("es", spec("8Gi", ""));
+
+        awaitSkipped("the operator may not create pods");
+    }
+
+    @Test
+    void volumeForOnePodSkipsTheTrialAndAMissingOneFailsIt() {
+        update("es", spec("4Gi", "podTemplate: {spec: {volumes: [{name: own, persistentVolumeClaim: {claimName: own}}]}}"));
+        awaitFailure("persistentvolumeclaim \"own\" not found");
+
+        keepClaim("own", Map.of());
+        touch(statefulSet("es-all"), 1);
+
+        awaitSkipped("each pod needs the volume own");
+    }
+
+    @Test
+    void invalidPodTemplateKeepsItsOwnReason() {
+        update("es", spec("4Gi", "podTemplate: {spec: {dnsPolicy: Sometimes}}"));
+
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getReason())
+                .isEqualTo("InvalidPodTemplate"));
+        assertThat(trialPod()).isNull();
+    }
+
+    private static String spec(String memory, String moreOfPool) {
+        return """
+                version: 8.19.21
+                nodePools:
+                - name: all
+                  replicas: 1
+                  roles: [master, data]
+                  storage: {size: 1Gi}
+                  resources: {limits: {memory: %s}}
+                  %s
+                """.formatted(memory, moreOfPool);
+    }
+
+    private void apply(String manifest) {
+        client.resource("---\n" + manifest).inNamespace(namespace).create();
+    }
+
+    /** No controller counts the node here. */
+    private void quota(String limit) {
+        apply("{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {limits.memory: %s}}}"
+                .formatted(limit));
+        ResourceQuota quota =
+                client.resourceQuotas().inNamespace(namespace).withName("team").get();
+        quota.setStatus(
+                new ResourceQuotaStatus(quota.getSpec().getHard(), Map.of("limits.memory", new Quantity("4Gi"))));
+        client.resource(quota).updateStatus();
+        awaitRefusalOfPod("20Gi", "exceeded quota");
+    }
+
+    /** The API server enforces a rule only when its own cache has it. */
+    private void awaitRefusalOfPod(String memory, String refusal) {
+        patiently().untilAsserted(() -> assertThatThrownBy(
+                        () -> client.resource(pod(memory)).dryRun().create())
+                .hasMessageContaining(refusal));
+    }
+
+    private Pod pod(String memory) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName("other")
+                .endMetadata()
+                .withNewSpec()
+                .withServiceAccountName("es-nodes")
+                .addNewContainer()
+                .withName("other")
+                .withImage("example.dev/none")
+                .withNewResources()
+                .addToLimits("memory", new Quantity(memory))
+                .endResources()
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+
+    private void report(Pod pod, String status) {
+        editStatus(pod, live -> {
+            PodStatus reported = Serialization.unmarshal(status, PodStatus.class);
+            reported.setQosClass(live.getStatus().getQosClass());
+            live.setStatus(reported);
+            return live;
+        });
+    }
+
+    private String revision() {
+        return Labels.annotation(statefulSet("es-all"), Labels.REVISION).orElseThrow();
+    }
+
+    private Pod trialPod() {
+        return client.pods().inNamespace(namespace).withName("es-all-trial").get();
+    }
+
+    private Pod awaitTrialPod() {
+        return patiently().until(this::trialPod, Objects::nonNull);
+    }
+
+    private void awaitFailure(String cause) {
+        patiently().untilAsserted(() -> assertThat(condition("es", "Stalled")).satisfies(stalled -> {
+            assertThat(stalled.getObservedGeneration())
+                    .isEqualTo(live("es").getMetadata().getGeneration());
+            assertThat(stalled.getReason()).isEqualTo("TrialFailed");
+            assertThat(stalled.getMessage()).contains(cause);
+        }));
+        assertThat(revision()).isEqualTo(running);
+    }
+
+    private void awaitSkipped(String why) {
+        patiently().untilAsserted(() -> assertThat(events("TrialSkipped"))
+                .singleElement()
+                .asString()
+                .startsWith("the nodes of pool all restart without a trial: " + why));
+        assertThat(live("es").getStatus().trials())
+                .extracting(TrialStatus::state)
+                .containsExactly(TrialStatus.State.Skipped);
+        patiently().untilAsserted(() -> assertThat(revision()).isNotEqualTo(running));
+    }
+
+    private List<String> events(String reason) {
+        return client.v1().events().inNamespace(namespace).withField("reason", reason).list().getItems().stream()
+                .map(Event::getMessage)
+                .toList();
+    }
+}
