@@ -1,5 +1,6 @@
 package dev.shardwright.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.kubeconfig.Kubeconfig;
@@ -8,6 +9,7 @@ import dev.shardwright.takeover.TakeoverRequest.Goal;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.UserCluster;
 import dev.shardwright.takeover.objects.CommandLines;
+import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.PemBlocks;
 import dev.shardwright.takeover.preflight.Choices;
 import java.nio.file.Path;
@@ -68,6 +70,9 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--without-snapshot", description = "begin although there is no snapshot of the last 24 hours")
     boolean withoutSnapshot;
 
+    @Option(names = "--without-kibana", description = "leave Kibana with its old owner; its encryption keys are still saved")
+    boolean withoutKibana;
+
     @Option(names = "--accept-changes", description = "begin although something is different afterwards")
     boolean acceptChanges;
 
@@ -127,14 +132,20 @@ final class TakeoverCommand implements Callable<Integer> {
             throw new InvalidInputException("--http-ca: " + httpCa + " has no certificate in PEM format");
         }
         
+        List<JsonNode> given = file == null ? List.of() : new ManifestFiles(List.of(file), terminal.in()).documents();
         Choices choices = new Choices(
                 fullStop,
                 withoutSnapshot,
                 acceptChanges,
                 gitOpsSuspended,
-                Optional.ofNullable(file).map(this::resource),
+                Optional.ofNullable(file).map(name -> resource(name, given)),
                 Optional.ofNullable(passwordSecret),
-                trust);
+                trust,
+                withoutKibana,
+                given.stream()
+                        .filter(document -> Kind.KIBANA.is(document.path("apiVersion").asText(), document.path("kind").asText()))
+                        .map(ObjectNode.class::cast)
+                        .toList());
         Goal goal = finish ? Goal.FINISH : rollback ? Goal.ROLLBACK : Goal.MOVE;
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
@@ -172,9 +183,8 @@ final class TakeoverCommand implements Callable<Integer> {
         }
     }
 
-    private ObjectNode resource(String name) {
-        List<ObjectNode> clusters = new ManifestFiles(List.of(name), terminal.in())
-                .documents().stream()
+    private static ObjectNode resource(String name, List<JsonNode> documents) {
+        List<ObjectNode> clusters = documents.stream()
                         .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
                         .map(ObjectNode.class::cast)
                         .toList();

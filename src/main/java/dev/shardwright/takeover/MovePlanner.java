@@ -4,6 +4,7 @@ import dev.shardwright.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.kubeconfig.PodLogin;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.PodLogins;
+import dev.shardwright.takeover.kibana.KibanaSteps;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.Cleanup;
@@ -61,7 +62,8 @@ record MovePlanner(Observer observer, TakeoverRequest request, TakeoverRecord be
                 contact.reply(),
                 pod -> observer.ask(namespace, pod, pods.getOrDefault(pod, List.of()), TakeoverApi::certificateSerials),
                 observer.kubernetes()::lastWarning,
-                request.commands());
+                request.commands(),
+                () -> KibanaSteps.next(observer.kubernetes(), record));
         return new StepLoop.Planned(
                 TakeoverPlan.next(state),
                 namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())),

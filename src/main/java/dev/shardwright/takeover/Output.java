@@ -30,6 +30,7 @@ record Output(PrintStream out, PrintStream err, Time time) {
 
     void resource(TakeoverRecord record) {
         out.print(Json.yaml(record.resource()));
+        record.kibanas().forEach(kibana -> out.print("---\n" + Json.yaml(kibana.resource())));
     }
 
     void findings(String title, List<String> items) {

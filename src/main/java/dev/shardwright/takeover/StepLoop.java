@@ -130,11 +130,11 @@ final class StepLoop {
         Reply<Done> reply =
                 switch (step) {
                     case Step.Write write ->
-                        inKubernetes(() -> observer.kubernetes().write(write.object()));
+                        inKubernetes(() -> observer.kubernetes().of(write.object()).write(write.object()));
                     case Step.Reroute write ->
-                        inKubernetes(() -> observer.kubernetes().write(write.object()));
+                        inKubernetes(() -> observer.kubernetes().of(write.object()).write(write.object()));
                     case Step.Delete delete ->
-                        inKubernetes(() -> observer.kubernetes().delete(delete.object()));
+                        inKubernetes(() -> observer.kubernetes().of(delete.object()).delete(delete.object()));
                     case Step.RegisterRestart restart ->
                         api.orElseThrow().registerRestart(restart.nodeId(), Leftovers.REASON);
                     case Step.ForgetShutdown shutdown -> api.orElseThrow().forgetShutdown(shutdown.nodeId());

@@ -191,6 +191,7 @@ public final class Takeover {
         TakeoverRecord wanted = TakeoverRecordBuilder.builder(record)
                 .to(to)
                 .gitOpsSuspended(record.gitOpsSuspended() || request.choices().gitOpsSuspended())
+                .kibanas(request.choices().withoutKibana() ? List.of() : record.kibanas())
                 .build();
         MovePlanner planner = new MovePlanner(observer, request, wanted);
         if (request.mode() == Mode.DRY_RUN) {

@@ -3,6 +3,7 @@ package dev.shardwright.takeover;
 import dev.shardwright.takeover.TakeoverRequest.Mode;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.Time;
+import dev.shardwright.takeover.kibana.KibanaRemoval;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.plan.FinishPlan;
@@ -54,7 +55,8 @@ record TakeoverFinish(Observer observer, Time time, TakeoverRequest request, Out
     }
 
     private FinishPlan plan(Namespace namespace) {
-        OldObjects old = new OldObjects(record, namespace, observer.kubernetes()::helmRecords);
-        return FinishPlan.of(old, request.gitOpsRemoved(), request.commands());
+        KibanaRemoval kibanas = new KibanaRemoval(observer.kubernetes(), record, namespace, request.gitOpsRemoved());
+        OldObjects old = new OldObjects(record, kibanas.rest(), observer.kubernetes()::helmRecords);
+        return kibanas.before(FinishPlan.of(old, request.gitOpsRemoved(), request.commands()));
     }
 }

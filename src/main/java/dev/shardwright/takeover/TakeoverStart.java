@@ -10,6 +10,7 @@ import dev.shardwright.takeover.access.KubernetesFailure;
 import dev.shardwright.takeover.access.Observer;
 import dev.shardwright.takeover.access.PodLogins;
 import dev.shardwright.takeover.access.Time;
+import dev.shardwright.takeover.kibana.KibanaStart;
 import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
@@ -27,6 +28,7 @@ import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.Source;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,8 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
     /** The result is empty if the takeover has begun. */
     Optional<ExitCode> of(Source source, Namespace namespace) {
         Map<String, List<PodLogin>> logins = logins(source, namespace);
-        Preflight preflight = Preflight.of(facts(source, namespace, logins));
+        KibanaStart kibanas = new KibanaStart(observer.kubernetes(), facts(source, namespace, logins));
+        Preflight preflight = kibanas.preflight();
         if (request.mode() == TakeoverRequest.Mode.PRINT_RESOURCE
                 && preflight.record().isPresent()) {
             output.resource(preflight.record().get());
@@ -69,7 +72,7 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
                     .ifPresent(record -> output.list(
                             "Steps",
                             Stream.of(
-                                            preflight.copies().stream()
+                                            Stream.concat(kibanas.secrets().stream(), preflight.copies().stream())
                                                     .map(copy -> "Create " + Metadata.title(copy))
                                                     .toList(),
                                             List.of("Record the takeover in ConfigMap "
@@ -84,6 +87,10 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
         if (request.mode() != TakeoverRequest.Mode.RUN) {
             output.line("There are no obstacles. Nothing was changed.");
             return Optional.of(ExitCode.DONE);
+        }
+        for (Secret secret : kibanas.secrets()) {
+            observer.kubernetes().of(secret).write(secret);
+            output.progress("Create " + Metadata.title(secret));
         }
         store(preflight, namespace);
         return Optional.empty();

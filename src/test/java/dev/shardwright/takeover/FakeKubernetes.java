@@ -24,6 +24,8 @@ import java.util.function.Consumer;
 final class FakeKubernetes implements Kubernetes {
     private final Map<Kind<?>, Map<String, StoredObject>> objects = new HashMap<>();
     private final Map<StoredObject, HasMetadata> typed = new IdentityHashMap<>();
+    private final String namespace;
+    private final Map<String, FakeKubernetes> namespaces;
     private int version;
 
     final Set<String> forbidden = new HashSet<>();
@@ -32,6 +34,33 @@ final class FakeKubernetes implements Kubernetes {
     Runnable beforeRead = () -> {};
     Consumer<StoredObject> beforeDelete = object -> {};
     Runnable afterWrite = () -> {};
+
+    FakeKubernetes() {
+        this(Fixture.NAMESPACE, new TreeMap<>());
+    }
+
+    private FakeKubernetes(String namespace, Map<String, FakeKubernetes> namespaces) {
+        this.namespace = namespace;
+        this.namespaces = namespaces;
+        namespaces.put(namespace, this);
+    }
+
+    @Override
+    public FakeKubernetes in(String other) {
+        return namespaces.containsKey(other) ? namespaces.get(other) : new FakeKubernetes(other, namespaces);
+    }
+
+    @Override
+    public <T extends HasMetadata> Optional<List<T>> listEverywhere(Kind<T> kind) {
+        if (!may("list", kind, "everywhere")) {
+            return Optional.empty();
+        }
+        return Optional.of(namespaces.values().stream()
+                .flatMap(api -> api.all(kind).stream()
+                        .map(object -> object.with(json -> json.withObject("/metadata").put("namespace", api.namespace))))
+                .map(object -> kind.read(object.json()))
+                .toList());
+    }
 
     private Map<String, StoredObject> of(Kind<?> kind) {
         return objects.computeIfAbsent(kind, any -> new TreeMap<>());
@@ -61,10 +90,14 @@ final class FakeKubernetes implements Kubernetes {
         version++;
         StoredObject stored = object.with(json -> json.withObject("/metadata")
                 .put("resourceVersion", String.valueOf(version))
-                .put("uid", old.map(StoredObject::uid).orElse("uid-" + version))
+                .put("uid", old.map(StoredObject::uid).orElse(uidPrefix() + version))
                 .put("generation", generation));
         of(object.kind()).put(object.name(), stored);
         return stored;
+    }
+
+    private String uidPrefix() {
+        return namespace.equals(Fixture.NAMESPACE) ? "uid-" : namespace + "-";
     }
 
     void edit(Kind<?> kind, String name, Consumer<ObjectNode> change) {
@@ -77,7 +110,7 @@ final class FakeKubernetes implements Kubernetes {
 
     @Override
     public String namespace() {
-        return Fixture.NAMESPACE;
+        return namespace;
     }
 
     @Override

@@ -64,7 +64,7 @@ final class World implements Time {
         this.fixture = fixture;
         this.nodes = new FakeNodes(api, fixture);
         this.random = new Random(seed);
-        this.choices = new Choices(fullStop, false, true, false, Optional.empty(), Optional.empty(), Optional.empty());
+        this.choices = new Choices(fullStop, false, true, false, Optional.empty(), Optional.empty(), Optional.empty(), false, List.of());
         install();
         staysAvailable = !fullStop;
         api.beforeRead = () -> {

@@ -19,6 +19,8 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewB
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.Listable;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -46,17 +48,38 @@ public final class ClientKubernetes implements Kubernetes {
 
     @Override
     public <T extends HasMetadata> List<T> list(Kind<T> kind) {
+        return list(kind, documents(kind));
+    }
+
+    private <T extends HasMetadata> List<T> list(Kind<T> kind, Listable<GenericKubernetesResourceList> place) {
         ListOptions options = new ListOptionsBuilder()
                 .withFieldSelector(kind == Kind.SECRET ? "type!=helm.sh/release.v1" : null)
                 .build();
         try {
-            return call(() -> documents(kind).list(options)).getItems().stream()
+            return call(() -> place.list(options)).getItems().stream()
                     .map(document -> kind.read(Json.of(document)))
                     .toList();
         } catch (KubernetesFailure e) {
             // RBAC refuses a request before the server looks for the kind.
             if (e.isNotFound() || (e.isForbidden() && !isInstalled(kind))) {
                 return List.of();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public Kubernetes in(String other) {
+        return new ClientKubernetes(client, other);
+    }
+
+    @Override
+    public <T extends HasMetadata> Optional<List<T>> listEverywhere(Kind<T> kind) {
+        try {
+            return Optional.of(list(kind, ofKind(kind).inAnyNamespace()));
+        } catch (KubernetesFailure e) {
+            if (e.isForbidden()) {
+                return Optional.empty();
             }
             throw e;
         }
@@ -172,14 +195,18 @@ public final class ClientKubernetes implements Kubernetes {
     private NonNamespaceOperation<
                     GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             documents(Kind<?> kind) {
-        var all = client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
+        return kind.isNamespaced() ? ofKind(kind).inNamespace(namespace) : ofKind(kind);
+    }
+
+    private MixedOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            ofKind(Kind<?> kind) {
+        return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
                 .withGroup(kind.group())
                 .withVersion(kind.version())
                 .withKind(kind.toString())
                 .withPlural(kind.plural())
                 .withNamespaced(kind.isNamespaced())
                 .build());
-        return kind.isNamespaced() ? all.inNamespace(namespace) : all;
     }
 
     private <T> T call(Supplier<T> request) {

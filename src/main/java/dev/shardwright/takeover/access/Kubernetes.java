@@ -4,11 +4,23 @@ import dev.shardwright.takeover.objects.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The API server, with the user's rights, for one namespace. Each method can throw a {@link KubernetesFailure}. */
 public interface Kubernetes {
     String namespace();
+
+    /** Returns the same API server for another namespace. */
+    Kubernetes in(String namespace);
+
+    /** Returns the API server for the namespace that an object names, or else this one. */
+    default Kubernetes of(HasMetadata object) {
+        return in(Objects.requireNonNullElse(object.getMetadata().getNamespace(), namespace()));
+    }
+
+    /** Lists all namespaces. The result is empty if the user may not do that. */
+    <T extends HasMetadata> Optional<List<T>> listEverywhere(Kind<T> kind);
 
     /** The list is empty if the kind is not installed. It leaves out the large Secrets in which Helm stores releases. */
     <T extends HasMetadata> List<T> list(Kind<T> kind);

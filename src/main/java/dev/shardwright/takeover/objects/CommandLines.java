@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
 public record CommandLines(List<String> program, List<String> connection, List<String> options) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+=:,./-]*");
 
+    /** Replaces the namespace, if there is one. */
     public CommandLines inNamespace(String namespace) {
-        return new CommandLines(program, joined(List.of(List.of("-n", namespace), connection)), options);
+        List<String> rest = connection.indexOf("-n") == 0 ? connection.subList(2, connection.size()) : connection;
+        return new CommandLines(program, joined(List.of(List.of("-n", namespace), rest)), options);
     }
 
     public String kubectl(String... arguments) {

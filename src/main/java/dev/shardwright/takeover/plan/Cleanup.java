@@ -56,6 +56,7 @@ public final class Cleanup {
         return state.namespace()
                 .get(Kind.SECRET, TakeoverRecord.oldAuthorities(record.cluster()))
                 .map(Cleanup::delete)
+                .or(state.kibanaStep())
                 .orElseGet(() -> TakeoverPlan.enter(state, Phase.FINISHED, "Record that the takeover is finished"));
     }
 
@@ -107,6 +108,7 @@ public final class Cleanup {
                 .or(() -> copies(state.namespace(), record.cluster()).stream()
                         .findFirst()
                         .map(Cleanup::delete))
+                .or(state.kibanaStep())
                 .orElseGet(() -> delete(state.namespace()
                         .get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster()))
                         .orElseThrow()));
@@ -128,11 +130,11 @@ public final class Cleanup {
                         .noneMatch(claim -> cluster.equals(Metadata.labels(claim).get(Labels.CLUSTER)));
     }
 
-    static Step awaitDeletion(HasMetadata object) {
+    public static Step awaitDeletion(HasMetadata object) {
         return new Step.Wait("Kubernetes to delete " + Metadata.title(object), Metadata.finalizers(object));
     }
 
-    static Step delete(HasMetadata object) {
+    public static Step delete(HasMetadata object) {
         return new Step.Delete("Delete " + Metadata.title(object), object);
     }
 }

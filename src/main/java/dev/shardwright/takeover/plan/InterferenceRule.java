@@ -71,7 +71,7 @@ public final class InterferenceRule {
     }
 
     /** Argo CD can also track by a label that Helm sets, too. Then only its field manager shows it. */
-    static Optional<String> tracker(HasMetadata object) {
+    public static Optional<String> tracker(HasMetadata object) {
         String marks = Metadata.labels(object).keySet() + " " + Metadata.annotations(object).keySet() + " "
                 + object.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getManager).toList();
         if (marks.contains("argocd")) {

@@ -147,9 +147,13 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
     List<HasMetadata> othersIn(String release) {
         List<HasMetadata> old = definitions();
         old.addAll(ofEck());
+        return workloads(namespace, release).stream().filter(object -> !old.contains(object)).toList();
+    }
+
+    /** Returns the workloads and resources of a release. */
+    public static List<HasMetadata> workloads(Namespace namespace, String release) {
         return namespace.all(Kind.ALL).stream()
-                .filter(object -> HelmReleases.of(object).equals(Optional.of(release)))
-                .filter(object -> isWorkload(Kind.of(object)) && !old.contains(object))
+                .filter(object -> HelmReleases.of(object).equals(Optional.of(release)) && isWorkload(Kind.of(object)))
                 .filter(object -> object.getMetadata().getOwnerReferences().isEmpty())
                 .toList();
     }

@@ -60,6 +60,7 @@ public final class Outline {
                         "Remove ECK as the owner of the Services and Secrets that clients use, and remove ECK's own users");
             }
             steps.add("Remove spec.takeover and the old authority from ElasticCluster " + record.cluster());
+            record.kibanas().forEach(kibana -> steps.addAll(kibana.outline()));
         } else {
             steps.add("Delete ElasticCluster " + record.cluster()
                     + ", its claims without a volume, and the copies of Secrets");
@@ -84,7 +85,7 @@ public final class Outline {
                 + "Take the old cluster out of Argo CD, Flux and your scripts, without pruning. If it is applied again"
                 + " after the next command, it starts an empty cluster and takes the Services back.\n"
                 + (record.sourceKind() == SourceKind.ECK
-                        ? "ECK disconnects each Kibana, Beat or agent whose elasticsearchRef names " + record.sourceName()
+                        ? "ECK disconnects each Beat, agent or other client whose elasticsearchRef names " + record.sourceName()
                                 + " when that is deleted. Give them the address and a user first.\n"
                         : "Do not run helm uninstall: it deletes the Services and Secrets that clients use.\n")
                 + "Then remove the old objects. The command checks that nothing in use goes with them:\n  "

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Says why the old owner's objects may not be deleted: something in use would go with them, or they would come back. */
 public final class RemovalRule {
@@ -135,8 +134,7 @@ public final class RemovalRule {
     private void associationsElsewhere() {
         for (Secret secret : namespace.all(Kind.SECRET)) {
             Map<String, String> labels = Metadata.labels(secret);
-            if (!record.sourceName().equals(labels.get(Source.ECK_CLUSTER))
-                    || !Set.of("user", "service-account").contains(labels.getOrDefault("common.k8s.elastic.co/type", ""))) {
+            if (!record.sourceName().equals(labels.get(Source.ECK_CLUSTER))) {
                 continue;
             }
             labels.forEach((key, value) -> {

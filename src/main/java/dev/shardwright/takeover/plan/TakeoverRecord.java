@@ -42,7 +42,8 @@ public record TakeoverRecord(
         List<Address> addresses,
         List<TrustFile> trust,
         List<String> seedHosts,
-        Map<String, String> podLabels) {
+        Map<String, String> podLabels,
+        List<KibanaMove> kibanas) {
     /**
      * This label of the objects that the command creates has the name of the ElasticCluster. The copies of Secrets belong to the user,
      * and the operator would take a Secret with a label of its own prefix for one that it has made.
@@ -50,6 +51,11 @@ public record TakeoverRecord(
     public static final String LABEL = "takeover." + Names.GROUP + "/cluster";
 
     private static final String KEY = "takeover.json";
+
+    /** The record of an earlier release has no Kibanas. */
+    public TakeoverRecord {
+        kibanas = kibanas == null ? List.of() : kibanas;
+    }
 
     /** The direction can change only while nodes move. */
     public enum Phase {

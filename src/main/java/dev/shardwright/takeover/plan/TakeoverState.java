@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Both sides of a takeover at one moment.
@@ -34,7 +35,8 @@ public record TakeoverState(
         Reply<ClusterFacts> reply,
         Function<String, Reply<List<String>>> serialsOf,
         Function<HasMetadata, Optional<String>> warningOf,
-        CommandLines commands) {
+        CommandLines commands,
+        Supplier<Optional<Step>> kibanaStep) {
 
     Side to() {
         return record.to();

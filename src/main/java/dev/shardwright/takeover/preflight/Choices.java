@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.takeover.objects.DataKey;
 import dev.shardwright.takeover.source.NodeSet;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,8 @@ import java.util.Optional;
  * @param resource a reviewed ElasticCluster, instead of the converted one
  * @param passwordSecret a Secret with the password of elastic, instead of that of the old owner
  * @param httpTrust certificates in PEM format with which the old nodes are verified
+ * @param withoutKibana whether the Kibanas of the cluster stay with their old owner
+ * @param kibanas reviewed Kibanas, instead of the converted ones
  */
 @RecordBuilder
 public record Choices(
@@ -21,7 +24,9 @@ public record Choices(
         boolean gitOpsSuspended,
         Optional<ObjectNode> resource,
         Optional<String> passwordSecret,
-        Optional<String> httpTrust) {
+        Optional<String> httpTrust,
+        boolean withoutKibana,
+        List<ObjectNode> kibanas) {
 
     public Optional<String> password(NodeSet set) {
         return passwordSecret.isPresent()
