@@ -172,7 +172,7 @@ final class KibanaWorld {
 
     private static void start(FakeKubernetes api, StoredObject owner, Map<String, String> labels, String key) {
         if (api.find(Kind.POD, podOf(owner)).isEmpty()) {
-            api.put(Controllers.owned(StoredObject.of(Kind.POD, podOf(owner), labels), owner).withAnnotation(KEY_OF_POD, key));
+            api.put(Controllers.owned(StoredObject.of(Kind.POD, podOf(owner), labels), owner).withAnnotation(KEY_OF_POD, key).with(json -> json.putObject("spec")));
         }
     }
 

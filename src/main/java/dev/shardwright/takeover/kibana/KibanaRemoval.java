@@ -16,6 +16,7 @@ import dev.shardwright.takeover.plan.OldObjects;
 import dev.shardwright.takeover.plan.Step;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +79,14 @@ public final class KibanaRemoval {
 
     /** The records of a release that also has the cluster are deleted with that. */
     private void release(OldKibana old, String release, List<OldKibana> all) {
-        List<HasMetadata> others = OldObjects.workloads(old.namespace(), release).stream()
+        List<Secret> records = kubernetes.in(old.namespace().name()).helmRecords(release);
+        List<HasMetadata> others = OldObjects.workloads(old.namespace(), release, records).stream()
                 .filter(object -> all.stream().noneMatch(other -> other.definition().equals(object)))
                 .toList();
         boolean hasCluster = old.namespace().name().equals(ofCluster.name())
                 && others.stream().anyMatch(object -> Kind.of(object) == Kind.ECK || Kind.of(object) == Kind.STATEFUL_SET);
         if (others.isEmpty()) {
-            kubernetes.in(old.namespace().name()).helmRecords(release).stream()
+            records.stream()
                     .filter(secret -> !deleted.contains(secret))
                     .forEach(deleted::add);
         } else if (!hasCluster) {

@@ -147,15 +147,17 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
     List<HasMetadata> othersIn(String release) {
         List<HasMetadata> old = definitions();
         old.addAll(ofEck());
-        return workloads(namespace, release).stream().filter(object -> !old.contains(object)).toList();
+        return workloads(namespace, release, helmRecords.apply(release)).stream()
+                .filter(object -> !old.contains(object))
+                .toList();
     }
 
-    /** Returns the workloads and resources of a release. */
-    public static List<HasMetadata> workloads(Namespace namespace, String release) {
-        return namespace.all(Kind.ALL).stream()
+    /** Returns the workloads and resources of a release, and its objects from other charts that are not read. */
+    public static List<HasMetadata> workloads(Namespace namespace, String release, List<Secret> records) {
+        Stream<HasMetadata> seen = namespace.all(Kind.ALL).stream()
                 .filter(object -> HelmReleases.of(object).equals(Optional.of(release)) && isWorkload(Kind.of(object)))
-                .filter(object -> object.getMetadata().getOwnerReferences().isEmpty())
-                .toList();
+                .filter(object -> object.getMetadata().getOwnerReferences().isEmpty());
+        return Stream.concat(seen, HelmReleases.unseen(records, namespace.name()).stream()).toList();
     }
 
     private static boolean isWorkload(Kind<?> kind) {
