@@ -66,7 +66,7 @@ final class PreviewCommand implements Callable<Integer> {
             description = "text (default), markdown or json")
     Format format = Format.text;
 
-    @Option(names = "--no-checklist", description = "leave out the warnings of the production checklist")
+    @Option(names = "--no-checklist", description = "leave out the warnings of docs/production-checklist.md")
     boolean withoutChecklist;
 
     @Option(

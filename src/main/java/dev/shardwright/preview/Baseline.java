@@ -12,7 +12,7 @@ public interface Baseline extends AutoCloseable {
      * Says what applying the manifests does. It changes nothing.
      *
      * <p>The reports have the problems that depend on what exists: rules of the CRDs about a change, and all rules of the
-     * planner for an ElasticCluster. The caller adds the rules of the other kinds, and the production checklist.
+     * pods of an ElasticCluster or a Kibana. The caller adds the other rules, and the production checklist.
      *
      * @param manifests those of our resources that fit their CRD, and all objects of other kinds, such as Secrets
      * @return a report for each of our resources, and one for each other resource whose pods are affected

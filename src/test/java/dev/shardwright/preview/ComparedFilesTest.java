@@ -135,6 +135,8 @@ class ComparedFilesTest {
         assertThat(compare(folder, CLUSTER, cluster("typo: 1")).output())
                 .startsWith("search: invalid\n")
                 .doesNotContain("remove");
+        assertThat(compare(folder, CLUSTER, CLUSTER.replace("ElasticCluster", "ElasticClustr")).output())
+                .doesNotContain("remove");
     }
 
     private static String repository(String name, String credentials) {

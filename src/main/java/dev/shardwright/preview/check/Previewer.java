@@ -10,6 +10,7 @@ import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.schema.CrdCheck;
+import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.Spelling;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -48,8 +49,7 @@ public final class Previewer {
     private List<ResourceReport> run(List<Manifest> manifests) {
         List<Manifest> valid = valid(manifests);
         for (ResourceReport report : baseline.compare(valid)) {
-            // The baseline has not seen a refused manifest, and takes its resource for a deleted one.
-            if (!refused.contains(report.id())) {
+            if (!isRefused(report)) {
                 reports.put(report.id(), report);
             }
         }
@@ -63,6 +63,16 @@ public final class Previewer {
             }
         }
         return List.copyOf(reports.values());
+    }
+
+    /** The baseline has not seen a refused manifest, and takes its resource for a deleted one. Its kind can be misspelled. */
+    private boolean isRefused(ResourceReport report) {
+        ResourceId id = report.id();
+        return refused.contains(id)
+                || (report.change() == Change.DELETED
+                        && refused.stream()
+                                .anyMatch(other -> Kinds.type(other.kind()).isEmpty()
+                                        && other.name().equals(id.name())));
     }
 
     /** Reports the manifests that the API server refuses, and returns the others. */
