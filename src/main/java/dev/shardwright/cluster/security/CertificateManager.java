@@ -92,10 +92,8 @@ final class CertificateManager {
         String name = cluster.getMetadata().getName();
         CertificateNames names = new CertificateNames(cluster, ClusterDomain.current());
         names.invalid()
-                .forEach(invalid -> problems.add(new Problem(
-                        ConditionReason.InvalidSpec,
-                        "spec.http.tls.subjectAltNames: " + invalid
-                                + " is neither a host name nor an IP address: correct" + " or remove it")));
+                .forEach(invalid ->
+                        problems.add(new Problem(ConditionReason.InvalidSpec, LeafRequest.notAName(invalid))));
         Optional<CertificateAuthority> supplied = Optional.empty();
         Optional<UserAuthority> offered = userAuthority(names, stored);
         if (offered.orElse(null) instanceof UserAuthority.Valid(var authority, var warning)) {
