@@ -16,6 +16,7 @@ final class Bench {
     private static final List<String> ORDER = List.of(
             "one",
             "changes",
+            "trial",
             "zones",
             "shards",
             "content",
@@ -75,6 +76,7 @@ final class Bench {
     private static Section section(String name) {
         return switch (name) {
             case "changes" -> new ChangesSection();
+            case "trial" -> new TrialSection();
             case "zones" -> new ZonesSection();
             case "compare" -> new CompareSection();
             case "content" -> new ContentSection();

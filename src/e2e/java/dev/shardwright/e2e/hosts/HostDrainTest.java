@@ -165,7 +165,7 @@ class HostDrainTest {
     @DisplayName("Host drain: a pod in a crash loop can be evicted, and the node with the other copies cannot")
     @Disturbs(Disturbance.HOSTS)
     void crashingPod(TestNamespaces namespaces, KubernetesClient client, Figures figures) {
-        ClusterManifest manifest = ClusterManifest.load("small");
+        ClusterManifest manifest = ClusterManifest.load("small").withoutTrial();
         Cluster cluster = namespaces.open("drain-crash").apply(manifest).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {

@@ -37,6 +37,7 @@ class EveryRuleHoldsTest {
                                 .with(TAKEOVER),
                         "es-data-1"));
         cases.put(NodeRule.TakeoverInProgress, new Case(restart().with(TAKEOVER), "es-data-2"));
+        cases.put(NodeRule.TrialNotPassed, new Case(restart().with("update: {trial: Auto}"), "es-data-2"));
         cases.put(
                 NodeRule.MaxSurgeReached,
                 new Case(
