@@ -132,14 +132,18 @@ public final class TrialPod {
         labels.put(Labels.TRIAL_OF, name);
 
         Map<String, String> annotations = new HashMap<>(node.getMetadata().getAnnotations());
-        boolean hostsInFile = annotations.replace(Labels.FILE + SeedHosts.FILE, "") != null;
-        annotations.put(Labels.FILE + PodFiles.SETTINGS, TrialSettings.of(cluster, pool, hostsInFile));
-        annotations.put(Labels.FILE + PodFiles.HEAP, PodFiles.heapOptions(heap(pool)) + BOOTSTRAP_CHECKS);
+        boolean hostsInFile = annotations.replace(file(SeedHosts.FILE), "") != null;
+        annotations.put(file(PodFiles.SETTINGS), TrialSettings.of(cluster, pool, hostsInFile));
+        annotations.put(file(PodFiles.HEAP), PodFiles.heapOptions(heap(pool)) + BOOTSTRAP_CHECKS);
         annotations.put(Labels.TRIAL_INPUTS, circumstances.inputs());
         return Ownership.metadata(cluster, Names.trialPod(name, pool.name()))
                 .withLabels(labels)
                 .withAnnotations(annotations)
                 .build();
+    }
+
+    private static String file(String name) {
+        return Labels.FILE + name;
     }
 
     /** A small node is tried as it is, so that too little memory is found too. */
