@@ -86,7 +86,8 @@ public record KibanaChange(KibanaState before, KibanaState after) {
         List<String> causes = new ArrayList<>();
         Optional<ElasticVersion> from = version(before);
         Optional<ElasticVersion> to = after.check(from).version();
-        if (from.isPresent() && to.isPresent() ? !from.equals(to) : !Objects.equals(spec(before).version(), spec(after).version())) {
+        boolean known = from.isPresent() && to.isPresent();
+        if (known ? !from.equals(to) : !Objects.equals(spec(before).version(), spec(after).version())) {
             causes.add((spec(after).version() == null ? "the version of the cluster or image: " : "spec.version: ")
                     + text(from) + " -> " + text(to));
         }

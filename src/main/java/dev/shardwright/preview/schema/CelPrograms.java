@@ -12,11 +12,11 @@ import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.cel.runtime.CelFunctionOverload.Binary;
+import dev.cel.runtime.CelFunctionOverload.Unary;
 import dev.cel.runtime.CelRuntime;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /** Compiles the expressions of the CRDs, with those functions of Kubernetes that they use. */
 final class CelPrograms {
@@ -63,25 +63,25 @@ final class CelPrograms {
         return cel.build();
     }
 
-    private static void function(CelBuilder cel, String name, Function<String, Object> code) {
+    private static void function(CelBuilder cel, String name, Unary<String> code) {
         add(
                 cel,
                 CelOverloadDecl.newGlobalOverload(name, SimpleType.DYN, SimpleType.STRING),
-                CelFunctionBinding.from(name, String.class, code::apply));
+                CelFunctionBinding.from(name, String.class, code));
     }
 
-    private static <T> void method(CelBuilder cel, String name, Class<T> of, Function<T, Object> code) {
+    private static <T> void method(CelBuilder cel, String name, Class<T> of, Unary<T> code) {
         add(
                 cel,
                 CelOverloadDecl.newMemberOverload(name, SimpleType.DYN, SimpleType.DYN),
-                CelFunctionBinding.from(name, of, code::apply));
+                CelFunctionBinding.from(name, of, code));
     }
 
-    private static void comparison(CelBuilder cel, String name, BiFunction<CelQuantity, CelQuantity, Object> code) {
+    private static void comparison(CelBuilder cel, String name, Binary<CelQuantity, CelQuantity> code) {
         add(
                 cel,
                 CelOverloadDecl.newMemberOverload(name, SimpleType.DYN, SimpleType.DYN, SimpleType.DYN),
-                CelFunctionBinding.from(name, CelQuantity.class, CelQuantity.class, code::apply));
+                CelFunctionBinding.from(name, CelQuantity.class, CelQuantity.class, code));
     }
 
     private static void add(CelBuilder cel, CelOverloadDecl declaration, CelFunctionBinding code) {
