@@ -96,6 +96,7 @@ public final class AuditLog {
                 object.path("namespace").asText(),
                 object.path("name").asText(),
                 event.path("responseStatus").path("code").asInt(),
-                event.at("/user/extra/authentication.kubernetes.io~1pod-name/0").asText()));
+                event.at("/user/extra/authentication.kubernetes.io~1pod-name/0").asText(),
+                event.path("requestURI").asText().contains("dryRun=All")));
     }
 }

@@ -1,10 +1,11 @@
 package dev.shardwright.e2e.harness;
 
 import dev.shardwright.kubernetes.Names;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Counts the requests that the nodes of a cluster receive, with the HTTP tracer of Elasticsearch. Requests of the tests
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
 public final class HttpTrace {
     private static final String LOGGER = "logger.org.elasticsearch.http.HttpTracer";
     private static final Pattern REQUEST =
-            Pattern.compile("received request from \\[Netty4HttpChannel\\{localAddress=[^,]*, remoteAddress=([^}]*)}");
+            Pattern.compile("\\[(?<method>[A-Z]+)]\\[(?<path>/\\S*)](?:\\[\\S*])? received request from"
+                    + " \\[Netty4HttpChannel\\{localAddress=[^,]*, remoteAddress=(?<client>[^}]*)}");
 
     private final Cluster cluster;
 
@@ -33,30 +35,36 @@ public final class HttpTrace {
 
     /** The number of requests from outside the pods in this period. */
     public long requests(Instant from, Instant to) {
-        long requests = 0;
-        for (Pod pod : cluster.pods()) {
-            String log = cluster.namespace()
-                    .client()
-                    .pods()
-                    .resource(pod)
-                    .inContainer(Names.CONTAINER)
-                    .usingTimestamps()
-                    .sinceTime(from.toString())
-                    .getLog();
-            requests += log.lines().filter(line -> counts(line, from, to)).count();
-        }
-        return requests;
+        return received(from, to).filter(request -> !isLocal(request)).count();
     }
 
-    /** The log can begin up to a second before the requested time. */
-    private static boolean counts(String line, Instant from, Instant to) {
-        Matcher request = REQUEST.matcher(line);
-        return request.find()
-                && !request.group(1).contains("127.0.0.1")
-                && !request.group(1).contains("[::1]")
-                && !request.group(1).contains("0:0:0:0:0:0:0:1")
-                && time(line).isAfter(from)
-                && !time(line).isAfter(to);
+    /** The method and the path of each request that came through a port-forward in this period. */
+    public List<String> forwarded(Instant from, Instant to) {
+        return received(from, to)
+                .filter(HttpTrace::isLocal)
+                .map(request -> request.group("method") + " " + request.group("path"))
+                .toList();
+    }
+
+    private Stream<Matcher> received(Instant from, Instant to) {
+        return cluster.pods().stream()
+                .flatMap(pod -> cluster.namespace()
+                        .client()
+                        .pods()
+                        .resource(pod)
+                        .inContainer(Names.CONTAINER)
+                        .usingTimestamps()
+                        .sinceTime(from.toString())
+                        .getLog()
+                        .lines())
+                // The log can begin up to a second before the requested time.
+                .filter(line -> line.contains("received request") && time(line).isAfter(from) && !time(line).isAfter(to))
+                .map(REQUEST::matcher)
+                .filter(Matcher::find);
+    }
+
+    private static boolean isLocal(Matcher request) {
+        return Stream.of("127.0.0.1", "[::1]", "0:0:0:0:0:0:0:1").anyMatch(request.group("client")::contains);
     }
 
     private static Instant time(String line) {

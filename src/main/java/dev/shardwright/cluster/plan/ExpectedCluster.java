@@ -40,6 +40,7 @@ final class ExpectedCluster {
         this.shards = new ExpectedShards(first.details());
         first.nodes().forEach(node -> nodes.put(node.name(), node));
         first.nodes().stream().filter(this::isStarting).forEach(node -> start(node, node.intent()));
+        first.nodes().stream().filter(this::getsReplicasSoon).forEach(node -> shards.assignReplicas(node, context()));
         createNodes();
     }
 
@@ -103,6 +104,14 @@ final class ExpectedCluster {
                 node.isRegistered() || !StuckPods.isLate(node.pod().orElseThrow(), first.now());
             case Member, Unready, Failing -> false;
         };
+    }
+
+    /** A node that has just joined, and one whose drain the operator ends because it stays. */
+    private boolean getsReplicasSoon(NodeView node) {
+        return node.holdsShards()
+                && node.isUp()
+                && !node.mayBeDrained()
+                && (first.isDraining(node) || !StuckPods.isLate(node.pod().orElseThrow(), first.now()));
     }
 
     private int size(String pool) {

@@ -8,7 +8,6 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -62,7 +61,7 @@ final class ClusterPreview {
         }
         Optional<Forecast> current = oldSecrets.map(old -> plan(before.orElseThrow(), old, ElasticsearchReading.NONE));
         Forecast changed = plan(after, secrets, ElasticsearchReading.NONE);
-        if (changed.with(Intent.Restart).findAny().isPresent() || changed.plan().needsSizes()) {
+        if (changed.needsElasticsearch()) {
             changed = plan(after, secrets, poll(changed, oldSecrets.orElse(secrets), client));
         }
         ClusterChanges.describe(current, changed, findings);
@@ -94,11 +93,10 @@ final class ClusterPreview {
 
     private ElasticsearchReading poll(Forecast forecast, ClusterSecrets secrets, KubernetesClient client) {
         if (RunningNode.toAsk(forecast.seen().pods()).isEmpty()) {
-            return ElasticsearchReading.failed(FailureKind.NO_ENDPOINT, "no node runs");
+            return ElasticsearchReading.withoutNodes();
         }
         if (denied.isPresent()) {
-            return ElasticsearchReading.failed(
-                    FailureKind.UNREACHABLE, denied.get() + ", and one of them has the password for Elasticsearch");
+            return ElasticsearchReading.failed(denied.get() + ", and one of them has the password for Elasticsearch");
         }
         ElasticCluster running = before.orElse(after).asked();
         Credentials credentials = secrets.access().orElseThrow();

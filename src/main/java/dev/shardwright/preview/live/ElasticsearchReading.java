@@ -35,8 +35,17 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
     /** A poll has no shards if the cluster state has changed between its requests. */
     private static final int ATTEMPTS = 3;
 
-    static ElasticsearchReading failed(FailureKind kind, String why) {
-        return new ElasticsearchReading(failure(kind, why, Instant.now()), Optional.empty());
+    /** The preview cannot ask the nodes. The operator probably can. */
+    static ElasticsearchReading failed(String why) {
+        return new ElasticsearchReading(failure(FailureKind.UNREACHABLE, why, Instant.now()), Optional.empty());
+    }
+
+    /** The operator gets no answer either, however long it waits. */
+    static ElasticsearchReading withoutNodes() {
+        Reply<UpgradeFacts> none = Reply.failure(FailureKind.NO_ENDPOINT, "no node runs.");
+        return new ElasticsearchReading(
+                failure(FailureKind.NO_ENDPOINT, "no node runs", Instant.now()),
+                Optional.of(new UpgradeReading(Instant.now(), Instant.EPOCH, none)));
     }
 
     /**
@@ -58,9 +67,9 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
             }
             return read(forecast, target.apply(nodes));
         } catch (ApiServer.DeniedException e) {
-            return failed(FailureKind.UNREACHABLE, e.getMessage());
+            return failed(e.getMessage());
         } catch (KubernetesClientException e) {
-            return failed(FailureKind.UNREACHABLE, "no port-forward to the nodes: " + Rejection.message(e));
+            return failed("no port-forward to the nodes: " + Rejection.message(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.preview.live;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.EffectiveSpec;
@@ -31,6 +32,13 @@ public record Forecast(ElasticCluster cluster, Observation seen, Plan plan, Inst
         Observation seen = found.with(keystore.generation(), keystore.change());
         ElasticCluster cluster = draft.complete(seen).cluster();
         return new Forecast(cluster, seen, Planner.plan(cluster, seen, keystore.problems(), now, Set.of()), now);
+    }
+
+    /** Whether a rule depends on facts from Elasticsearch. */
+    boolean needsElasticsearch() {
+        return with(NodePlanStatus.Intent.Restart).findAny().isPresent()
+                || plan.needsSizes()
+                || plan.problems().stream().anyMatch(problem -> problem.reason() == ConditionReason.CheckingUpgrade);
     }
 
     Stream<NodePlan> with(NodePlanStatus.Intent intent) {

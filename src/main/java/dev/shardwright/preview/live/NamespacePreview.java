@@ -60,7 +60,12 @@ final class NamespacePreview {
         if (!denied.isEmpty()) {
             reports.addAll(unseenEffects(denied.getFirst()));
         }
-        namespace.runs().forEach(run -> reports.add(report(run)));
+        for (DryRun run : namespace.runs()) {
+            if (!run.is(ElasticCluster.class)) {
+                References.check(run, namespace);
+            }
+            reports.add(report(run));
+        }
         affected.stream()
                 .map(this::report)
                 .filter(report -> !report.pools().isEmpty() || !report.blocked().isEmpty()
@@ -87,15 +92,9 @@ final class NamespacePreview {
     }
 
     private ResourceReport report(DryRun run) {
-        if (run.after().isEmpty()) {
-            return run.findings().report(run.id(), run.change());
-        }
-        if (run.is(ElasticCluster.class)) {
+        if (run.after().isPresent() && run.is(ElasticCluster.class)) {
             cluster(run);
-        } else {
-            References.check(run, namespace);
-        }
-        if (run.is(Kibana.class)) {
+        } else if (run.after().isPresent() && run.is(Kibana.class)) {
             kibana(run);
         }
         return run.findings().report(run.id(), run.change());
@@ -120,9 +119,7 @@ final class NamespacePreview {
             compareSpecs(run);
             return;
         }
-        boolean isValid = findings.problems.isEmpty()
-                && forecast.plan().problems().stream().noneMatch(problem -> problem.reason() == ConditionReason.InvalidSpec);
-        if (isValid && !findings.lacksNamespace && !forecast.cluster().getSpec().hibernate()) {
+        if (findings.problems.isEmpty() && !findings.lacksNamespace && !forecast.cluster().getSpec().hibernate()) {
             checkAdmission(forecast, findings);
         }
     }
