@@ -38,6 +38,14 @@ class WaitsTest {
     }
 
     @Test
+    @DisplayName("the failed readiness probe of a pod that has not joined is not shown as an error")
+    void probeOfStartingPod() {
+        world.nodes.newNodesJoin = false;
+        world.api.warnings.put("Pod " + NEW_POD, "Unhealthy, Readiness probe failed");
+        assertThat(lastWords()).contains("to join the cluster: its log says why").doesNotContain("Unhealthy");
+    }
+
+    @Test
     @DisplayName("a container that waits shows why")
     void containerWaits() {
         holdNewPod("{phase: Pending, containerStatuses: [{name: c, state: {waiting: {reason: CreateContainerConfigError, message: no Secret}}}]}");

@@ -22,7 +22,7 @@ import java.util.zip.GZIPInputStream;
 /** Reads how Helm marks the objects of a release, and the records in which it stores the revisions. */
 public final class HelmReleases {
     /** Helm writes the path of its template above each object. */
-    private static final Pattern OF_ELASTICSEARCH = Pattern.compile("(?m)^# Source: (.*/)?(eck-)?elasticsearch/templates/");
+    private static final Pattern OF_OLD_CHART = Pattern.compile("(?m)^# Source: (.*/)?(eck-)?(elasticsearch|kibana)/templates/");
 
     private HelmReleases() {}
 
@@ -37,7 +37,7 @@ public final class HelmReleases {
     }
 
     /**
-     * Returns what the newest revision of a release has from other charts than Elasticsearch's, and what a takeover does
+     * Returns what the newest revision of a release has from other charts than those of Elasticsearch and Kibana, and what a takeover does
      * not see in the namespace: objects of other kinds, and objects in other namespaces.
      */
     public static List<HasMetadata> unseen(List<Secret> records, String namespace) {
@@ -48,7 +48,7 @@ public final class HelmReleases {
         List<HasMetadata> unseen = new ArrayList<>();
         for (String document : manifest.split("(?m)^---$", -1)) {
             Optional<ObjectNode> object = Json.readYaml(document).filter(json -> json.has("metadata"));
-            if (object.isEmpty() || OF_ELASTICSEARCH.matcher(document).find()) {
+            if (object.isEmpty() || OF_OLD_CHART.matcher(document).find()) {
                 continue;
             }
             HasMetadata other = Json.asWritten(object.get().retain("apiVersion", "kind", "metadata"));

@@ -1,6 +1,7 @@
 package dev.shardwright.takeover.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Json;
@@ -120,6 +121,7 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
                 .map(node -> node.before().statefulSet())
                 .anyMatch(set -> name.equals(set) || name.equals(set + "-pdb"));
         return named
+                && !Metadata.labels(budget).containsKey(Labels.CLUSTER)
                 && namespace.all(Kind.POD).stream().noneMatch(pod -> Selectors.matches(budget.getSpec().getSelector(), Metadata.labels(pod)));
     }
 

@@ -42,7 +42,7 @@ final class PodWaits {
             return state.waitForAnswer();
         }
         if (state.isMember(side, node)) {
-            return new Step.Wait("the pod " + name + " to be ready", error(state, pod));
+            return new Step.Wait("the pod " + name + " to be ready", state.warning(found));
         }
         Optional<ClusterView.Member> other = state.facts().get().member(name);
         if (other.isPresent()) {
@@ -50,23 +50,24 @@ final class PodWaits {
                     + node.id() + ", so it does not use the data on PersistentVolume " + node.volume()
                     + ". Check the mounts of this pod.");
         }
+        String error = error(state, pod);
         return new Step.Wait(
                 name + " to join the cluster",
-                (error(state, pod) + " Its log says why:").strip() + "\n  " + state.commands().kubectl("logs", name));
+                (error.isEmpty() ? "its" : error + ". Its") + " log says why:\n  " + state.commands().kubectl("logs", name));
     }
 
     static Step untilStopped(TakeoverState state, Side side, Node node) {
         Optional<Pod> pod = state.pod(side, node).filter(Pod::isMarkedForDeletion);
         return new Step.Wait(
                 "the pod " + node.on(side).pod() + " to stop",
-                pod.isPresent() ? (Metadata.finalizers(pod.get()) + " " + state.warning(pod)).strip() : whyNotScaled(state, side, node));
+                pod.isPresent() ? (Metadata.finalizers(pod.get()) + " " + warning(state, pod.get())).strip() : whyNotScaled(state, side, node));
     }
 
     private static String whyNotScaled(TakeoverState state, Side side, Node node) {
         return side == Side.NEW && !state.stalled().isEmpty() ? state.stalled() : state.warning(state.statefulSet(side, node));
     }
 
-    /** Only the events say why a volume is not mounted, or why a probe fails. */
+    /** Only the events say why a volume is not mounted. */
     private static String error(TakeoverState state, Pod pod) {
         Optional<String> unscheduled = Pods.condition(pod, "PodScheduled").map(PodCondition::getMessage);
         if (unscheduled.isPresent()) {
@@ -78,7 +79,7 @@ final class PodWaits {
                 return waiting.get().getReason() + ", " + waiting.get().getMessage();
             }
         }
-        String warning = state.warning(Optional.of(pod));
+        String warning = warning(state, pod);
         if (!warning.isEmpty()) {
             return warning;
         }
@@ -86,6 +87,12 @@ final class PodWaits {
                 .flatMap(container -> waiting(container).map(ContainerStateWaiting::getReason).stream())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The readiness probe fails for each pod that starts or stops, so that is no error. */
+    private static String warning(TakeoverState state, Pod pod) {
+        String warning = state.warning(Optional.of(pod));
+        return warning.contains("Readiness probe") ? "" : warning;
     }
 
     private static Optional<ContainerStateWaiting> waiting(ContainerStatus container) {

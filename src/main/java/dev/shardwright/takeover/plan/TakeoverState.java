@@ -63,7 +63,7 @@ public record TakeoverState(
 
     /** Returns why the operator is stalled, or an empty text. */
     String stalled() {
-        return cluster().map(ElasticCluster::getStatus).stream()
+        return cluster().map(cluster -> cluster.getStatus()).stream()
                 .flatMap(status -> status.conditions().stream())
                 .filter(condition -> condition.getType().equals("Stalled") && condition.getStatus().equals("True"))
                 .map(Condition::getMessage)
