@@ -2,6 +2,10 @@ package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.kibana.KibanaSpecCheck;
+import dev.shardwright.kubernetes.errors.SpecProblem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +46,12 @@ public final class Converter {
         return converter.result();
     }
 
+    /** Says why the operator would not start this Kibana for a cluster of this version. */
+    public static List<String> problemsOfKibana(Kibana kibana, String clusterVersion) {
+        return new KibanaSpecCheck(kibana, ElasticVersion.parse(clusterVersion), Optional.empty())
+                .problems(Map.of()).stream().map(SpecProblem::message).toList();
+    }
+
     private Conversion convert() {
         for (Field document : input.documents()) {
             if (EckFields.is(document, "Elasticsearch")) {
@@ -59,11 +69,21 @@ public final class Converter {
             }
         }
         // After the clusters, because their Services show which of them such a Kibana uses.
-        input.all("Deployment", "").forEach(document -> kibana(document, false));
+        input.all("Deployment", "").forEach(this::deployment);
         for (OldPods pods : oldPods) {
             input.others(pods.document().source().namespace()).forEach(new Protections(pods)::check);
         }
         return result();
+    }
+
+    /** The Kibana of a chart is often next to a cluster, and must not prevent the conversion of that. */
+    private void deployment(Field document) {
+        try {
+            kibana(document, false);
+        } catch (InvalidManifestException e) {
+            document.get("spec").warn("this Kibana is left out: " + e.getMessage());
+            document.skip();
+        }
     }
 
     private Conversion result() {

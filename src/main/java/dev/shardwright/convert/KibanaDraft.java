@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A Kibana while it is converted, with the steps that are the same for all sources. */
@@ -151,6 +152,7 @@ final class KibanaDraft {
 
     /** The last step: what is left of the settings and the pod becomes config and podTemplate. */
     void finish(SourcePod pod) {
+        skipVariablesWithKeys(pod);
         encryptionKeys();
         address();
         ObjectNode config = config();
@@ -170,6 +172,19 @@ final class KibanaDraft {
             spec.set("podTemplate", template);
         }
         FieldOrder.sort(spec, ORDER);
+    }
+
+    /** A setting can refer to a variable of any name, whose value is then a key and must not be printed. */
+    private void skipVariablesWithKeys(SourcePod pod) {
+        String values = Stream.concat(KibanaNames.KEYS.stream(), Stream.of(KibanaNames.EARLIER_KEYS))
+                .flatMap(name -> settings.peek(name).stream())
+                .map(setting -> setting.value().toString())
+                .collect(Collectors.joining());
+        pod.main().get("env").items().stream()
+                .filter(variable -> variable.peek().has("value"))
+                .filter(variable -> Stream.of("${%s}", "${%s:", "$(%s)")
+                        .anyMatch(reference -> values.contains(reference.replace("%s", variable.name()))))
+                .forEach(Field::skip);
     }
 
     private void encryptionKeys() {

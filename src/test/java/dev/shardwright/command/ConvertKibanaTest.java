@@ -95,6 +95,14 @@ class ConvertKibanaTest {
     }
 
     @Test
+    void kibanaOfAChartThatCannotBeConvertedDoesNotStopItsCluster() {
+        CommandRun run = ConvertCommandTest.piped(CHART.replace("kibana:8.19.0", "kibana:latest"));
+
+        assertThat(run.output()).contains("kind: ElasticCluster").doesNotContain("kind: Kibana");
+        assertThat(run.errors()).contains("this Kibana is left out", "does not name the version").hasLineCount(2);
+    }
+
+    @Test
     void keysOfARunningKibanaAreAWarningAndThoseOfAManifestANote() {
         CommandRun manifest = ConvertCommandTest.piped(ECK.formatted("", ""), "--strict");
         CommandRun running = ConvertCommandTest.piped(ECK.formatted(", uid: a", ""), "--strict");

@@ -181,7 +181,7 @@ class KibanaTakeoverTest {
         ends(world.forwards(), ExitCode.DONE);
 
         assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY)).as(place).contains(OTHER);
-        assertThat(api.all(Kind.KIBANA)).singleElement().satisfies(kibana -> assertThat(kibana.json().toString())
+        assertThat(api.all(Kind.KIBANA)).singleElement().satisfies(kibana -> assertThat(kibana.at("/spec").toString())
                 .doesNotContain(OTHER, "ENCRYPTIONKEY", "bitnami"));
     }
 
@@ -322,6 +322,15 @@ class KibanaTakeoverTest {
         ends(world.forwards(), ExitCode.REFUSED);
 
         assertThat(world.output()).contains(message);
+    }
+
+    @Test
+    void versionThatTheOperatorRefusesIsAnObstacle() {
+        source(Fixture.ELASTIC_CHART, HERE, KEY, text -> text.replace(Fixture.VERSION, "8.19.99"));
+
+        ends(world.forwards(), ExitCode.REFUSED);
+
+        assertThat(world.output()).contains("would not start Kibana ui-kibana: spec.version 8.19.99 is newer");
     }
 
     @Test

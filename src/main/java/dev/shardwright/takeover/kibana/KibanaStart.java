@@ -1,7 +1,7 @@
 package dev.shardwright.takeover.kibana;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.takeover.preflight.Preflight;
+import dev.shardwright.convert.Converter;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.takeover.access.Kubernetes;
 import dev.shardwright.takeover.access.KubernetesFailure;
@@ -13,6 +13,7 @@ import dev.shardwright.takeover.plan.KibanaMove;
 import dev.shardwright.takeover.plan.TakeoverRecord;
 import dev.shardwright.takeover.plan.TakeoverRecordBuilder;
 import dev.shardwright.takeover.preflight.Findings;
+import dev.shardwright.takeover.preflight.Preflight;
 import dev.shardwright.takeover.preflight.SourceFacts;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ public final class KibanaStart {
         if (!old.namespace().name().equals(own.name())) {
             add(own, KibanaLogin.addUser(record, own, old.namespace().name()));
         }
-        move.ifPresent(proposed -> validate(proposed, cluster.findings()));
+        move.ifPresent(proposed -> validate(proposed, record.resource().at("/spec/version").asText(), cluster.findings()));
         return move;
     }
 
@@ -151,7 +152,8 @@ public final class KibanaStart {
         }
     }
 
-    private void validate(KibanaMove move, Findings findings) {
+    /** @param version that of the cluster */
+    private void validate(KibanaMove move, String version, Findings findings) {
         Kubernetes there = kubernetes.in(move.namespace());
         List<String> missing = new ArrayList<>();
         BiConsumer<String, Kind<?>> need = (verb, kind) -> {
@@ -172,6 +174,9 @@ public final class KibanaStart {
         }
         try {
             there.tryCreate(Json.asWritten(move.resource()));
+            Converter.problemsOfKibana(Kind.KIBANA.read(move.resource()), version)
+                    .forEach(problem -> findings.obstacle("The operator would not start Kibana " + move.name() + ": " + problem
+                            + ". Correct the output of --print-resource, and name it with --file." + KibanaProposal.WAY_OUT));
         } catch (KubernetesFailure e) {
             if (!e.isOutdated() || e.isNotFound()) { // The check of the names has looked at one that exists.
                 findings.obstacle("The API server refuses Kibana " + move.name() + ": " + e.getMessage()
