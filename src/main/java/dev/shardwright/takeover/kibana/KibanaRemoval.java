@@ -6,7 +6,7 @@ import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
-import dev.shardwright.takeover.objects.References;
+import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.FinishPlan;
@@ -107,7 +107,7 @@ public final class KibanaRemoval {
         all.remove(old.definition());
         for (HasMetadata object : owned) {
             List<String> users = all.stream()
-                    .filter(user -> References.of(user).contains(Metadata.title(object)))
+                    .filter(user -> UsedObjects.of(user).contains(Metadata.title(object)))
                     .map(Metadata::title)
                     .toList();
             if (!users.isEmpty()) {

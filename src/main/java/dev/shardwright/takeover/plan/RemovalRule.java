@@ -9,7 +9,7 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.objects.Pods;
-import dev.shardwright.takeover.objects.References;
+import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.source.NodeSet;
@@ -191,7 +191,7 @@ public final class RemovalRule {
             return List.of();
         }
         return namespace.all(Kind.ALL).stream()
-                .filter(user -> !going.contains(user) && References.of(user).contains(Metadata.title(object)))
+                .filter(user -> !going.contains(user) && UsedObjects.of(user).contains(Metadata.title(object)))
                 .map(Metadata::title)
                 .toList();
     }

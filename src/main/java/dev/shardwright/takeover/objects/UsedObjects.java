@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds the Secrets, ConfigMaps and claims that an object names. */
-public final class References {
-    private References() {}
+public final class UsedObjects {
+    private UsedObjects() {}
 
     /** Returns their titles, such as "Secret logs". What has ended or is an old revision needs nothing. */
     public static Set<String> of(HasMetadata object) {
