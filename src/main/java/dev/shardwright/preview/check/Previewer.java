@@ -127,7 +127,9 @@ public final class Previewer {
         List<Finding> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
         References.resources(resource).forEach((field, id) -> {
-            if (resources.get(id).isEmpty() && !refused.contains(id)) {
+            boolean reported = report.warnings().stream()
+                    .anyMatch(warning -> warning.message().startsWith(field + ":"));
+            if (resources.get(id).isEmpty() && !refused.contains(id) && !reported) {
                 missing(field, id, warnings, unchecked);
             }
         });
