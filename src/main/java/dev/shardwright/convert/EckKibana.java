@@ -8,9 +8,13 @@ import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Converts a Kibana resource of ECK. */
 final class EckKibana {
+    private static final Pattern FILE_OF_ECK =
+            Pattern.compile(KibanaDeployment.HOME + "/config/(elasticsearch|elasticsearch-client|ent|epr)-certs/.*");
+
     private final Field document;
     private final Input input;
     private final Field source;
@@ -61,11 +65,24 @@ final class EckKibana {
         source.get("secureSettings").items(EckFields.MOST_SECRETS).forEach(this::secureSettings);
         Memory.resources(spec, pod.main().get("resources"), source.get("resources"));
         EckFields.checkInheritedMounts(pod);
+        refuseFilesOfEck(pod);
         kibana.finish(pod);
         Map<String, String> labels = pod.labels();
         labels.put("common.k8s.elastic.co/type", "kibana");
         labels.put("kibana.k8s.elastic.co/name", name);
         return OldPods.ofKibana(input, document, kibana.resource(), labels);
+    }
+
+    /** Kibana does not start if a setting names an authority that ECK would have mounted. */
+    private void refuseFilesOfEck(SourcePod pod) {
+        for (Settings.Setting setting : kibana.settings().list()) {
+            boolean isMissing = ValueList.of(setting.value()).stream()
+                    .anyMatch(path -> FILE_OF_ECK.matcher(path).matches() && pod.mountOf(path).isEmpty());
+            if (isMissing) {
+                kibana.settings().take(setting.name());
+                setting.refuse("only ECK mounts this file. Mount it in podTemplate, and add the setting to config");
+            }
+        }
     }
 
     private void cluster(Field reference) {

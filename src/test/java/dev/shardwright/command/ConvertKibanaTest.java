@@ -103,6 +103,16 @@ class ConvertKibanaTest {
     }
 
     @Test
+    void settingWithAFileThatOnlyEckMountsIsLeftOut() {
+        String path = "/usr/share/kibana/config/elasticsearch-certs/ca.crt";
+        CommandRun run = ConvertCommandTest.piped(
+                ECK.formatted("", ", config: {monitoring.ui.elasticsearch.ssl.certificateAuthorities: [" + path + "]}"));
+
+        assertThat(run.errors()).contains("only ECK mounts this file");
+        assertThat(run.output()).doesNotContain(path);
+    }
+
+    @Test
     void keysOfARunningKibanaAreAWarningAndThoseOfAManifestANote() {
         CommandRun manifest = ConvertCommandTest.piped(ECK.formatted("", ""), "--strict");
         CommandRun running = ConvertCommandTest.piped(ECK.formatted(", uid: a", ""), "--strict");

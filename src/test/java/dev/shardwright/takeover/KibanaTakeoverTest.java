@@ -36,9 +36,10 @@ class KibanaTakeoverTest {
 
     private KibanaWorld kibanas;
     private World world;
+    private boolean fullStop = true;
 
     private FakeKubernetes source(Fixture fixture, String namespace, String key, UnaryOperator<String> change) {
-        kibanas = new KibanaWorld(fixture, true);
+        kibanas = new KibanaWorld(fixture, fullStop);
         world = kibanas.world;
         if (namespace.equals(HERE)) {
             return kibanas.add(namespace, key, change);
@@ -100,7 +101,8 @@ class KibanaTakeoverTest {
     }
 
     @Test
-    void kibanaOfEckKeepsItsCertificateAndNeedsNoNameOfEck() {
+    void inARollingTakeoverKibanaOfEckKeepsItsCertificateAndNeedsNoNameOfEck() {
+        fullStop = false;
         FakeKubernetes api = eck();
 
         ends(world.forwards(), ExitCode.DONE);

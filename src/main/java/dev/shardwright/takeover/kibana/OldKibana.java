@@ -150,7 +150,9 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
     }
 
     List<String> earlierKeys() {
-        return list(setting(KibanaNames.EARLIER_KEYS).orElse(""));
+        return list(setting(KibanaNames.EARLIER_KEYS).orElse("")).stream()
+                .filter(key -> !isUnresolved(key))
+                .toList();
     }
 
     /** Reads a list in JSON, or one with commas. */
