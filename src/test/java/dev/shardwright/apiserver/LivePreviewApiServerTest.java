@@ -97,6 +97,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(same.change()).isEqualTo(Change.UNCHANGED);
         assertThat(same.pools()).isEmpty();
         assertThat(same.unchecked()).isEmpty();
+        assertThat(same.notes()).isEmpty();
         assertThat(nodes(changed)).containsExactly("RESTART es-all-0");
         assertThat(causes(changed)).singleElement().asString().contains("thread_pool.write.queue_size");
         assertThat(server.auditLog().writesSince(mark, agent())).hasSize(3).allMatch(w -> w.contains("dryRun=All"));

@@ -125,7 +125,7 @@ class ClusterChangesTest {
 
     @Test
     void anUpgradeWithoutItsCheckIsNotChecked() {
-        ResourceReport report = report(running().version("8.19.21", "9.5.3").behind("master").behind("data"));
+        ResourceReport report = report(running().version("8.19.21", "9.5.3").world(world -> world.upgrade(Optional.empty())).behind("master").behind("data"));
 
         assertThat(report.problems()).isEmpty();
         assertThat(report.unchecked()).anyMatch(text -> text.contains("can run Elasticsearch 9.5.3"));

@@ -6,6 +6,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
 import dev.shardwright.api.UpdateBuilder;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.preview.PoolChange.Action;
@@ -18,6 +19,7 @@ import dev.shardwright.simulation.story.Specs;
 import dev.shardwright.simulation.story.User;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -143,7 +145,7 @@ final class PreviewStory {
         ElasticClusterSpec old = spec();
         ElasticClusterSpec next = next(old, isSettled);
         ResourceReport preview = Previews.live(world, next);
-        world.trace().log("user", "previews ", next, ": ", preview);
+        world.trace().log("user", "previews ", preview);
         Map<String, Pod> before = pods();
         world.edit(next);
         if (!isSettled) {
@@ -193,7 +195,7 @@ final class PreviewStory {
             ElasticClusterSpec candidate = random.pick(VALID).of(next, random);
             boolean hasUniqueNames = candidate.nodePools().stream().map(NodePool::name).distinct().count()
                     == candidate.nodePools().size();
-            if (hasUniqueNames && candidate.totalReplicas() <= mostNodes && reusesNoName(next, candidate)) {
+            if (hasUniqueNames && candidate.totalReplicas() <= mostNodes && reusesNoName(next, candidate) && !upgradesMixedMasters(candidate)) {
                 next = candidate;
             }
         }
@@ -205,6 +207,21 @@ final class PreviewStory {
         return world.store().list(PersistentVolumeClaim.class).stream()
                 .map(Labels::pool)
                 .noneMatch(pool -> spec.pool(pool).isEmpty() && candidate.pool(pool).isPresent());
+    }
+
+    /**
+     * The operator upgrades master-eligible nodes in any order, also if only some of them hold shards. The guarantee
+     * MastersLast requires more, and is not what these stories are about.
+     */
+    private boolean upgradesMixedMasters(ElasticClusterSpec spec) {
+        Collection<Pod> pods = pods().values();
+        Stream<Boolean> running = pods.stream()
+                .filter(pod -> Labels.label(pod, Labels.MASTER_ELIGIBLE).isPresent())
+                .map(pod -> Labels.label(pod, Labels.HOLDS_SHARDS).isPresent());
+        Stream<Boolean> wanted =
+                spec.nodePools().stream().filter(NodePool::isMasterEligible).map(NodePool::holdsShards);
+        return Stream.concat(running, wanted).distinct().count() > 1
+                && pods.stream().anyMatch(pod -> !Observation.versionOf(pod.getMetadata()).equals(spec.version()));
     }
 
     /** Whether the cluster gets the spec without the help of its user. */

@@ -11,10 +11,10 @@ import dev.shardwright.elasticsearch.cluster.Awareness;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.YmlSettings;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class ExpectedCluster {
     private final Known facts;
     private final Map<String, NodeView> nodes = new LinkedHashMap<>();
     private final ExpectedShards shards;
-    private final List<String> unknown = new ArrayList<>();
+    private final Set<String> unknown = new LinkedHashSet<>();
 
     /** The context must have facts. */
     ExpectedCluster(PlanContext first) {
@@ -186,7 +186,13 @@ final class ExpectedCluster {
                 }
             });
         }
-        first.details().settings().awareness().forEach(name -> attributes.computeIfAbsent(name, this::rarestValue));
+        for (String name : first.details().settings().awareness()) {
+            boolean isGuess = !attributes.containsKey(name) && attributes.computeIfAbsent(name, this::rarestValue) != null;
+            if (isGuess && pool.holdsShards() && first.with(Intent.Remove).anyMatch(NodeView::holdsShards)) {
+                unknown.add("whether allocation awareness lets the shards move to the new nodes: their " + name
+                        + " is not known yet");
+            }
+        }
         return attributes;
     }
 

@@ -151,7 +151,7 @@ public final class ClusterChanges {
 
     private static String text(Outlook.Drain drain) {
         return "drains " + Quantities.text(drain.bytes())
-                + (drain.unknown() > 0 ? " and " + drain.unknown() + " shard copies of unknown size" : "")
+                + (drain.unknown() > 0 ? " and shards of unknown size (" + drain.unknown() + ")" : "")
                 + (drain.percentFull().isPresent()
                         ? "; the others will be " + drain.percentFull().getAsLong() + " % full"
                         : "");

@@ -12,6 +12,7 @@ import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.live.ApiServer.Resources;
+import dev.shardwright.preview.schema.Kinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -121,21 +122,22 @@ record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optiona
             findings.blocked.add("it is being deleted: apply it again when it is gone");
         }
         List<String> kept = new ArrayList<>();
-        addKept("spec", live.path("spec"), file.path("spec"), after.path("spec"), kept);
+        JsonNode schema = Kinds.schema(Kinds.type(live.path("kind").asText()).orElseThrow());
+        addKept("spec", schema.at("/properties/spec"), file.path("spec"), after.path("spec"), kept);
         if (!kept.isEmpty()) {
             findings.notes.add(ShortList.of(kept, NAMED) + ": not in the file, and kept, because an apply removes only"
                     + " the fields that it has set");
         }
     }
 
-    private static void addKept(String path, JsonNode live, JsonNode file, JsonNode after, List<String> kept) {
-        if (!after.isObject()) {
-            if (file.isMissingNode() && !live.isMissingNode()) {
-                kept.add(path);
-            }
-            return;
+    /** The defaults of the CRD are in no file. */
+    private static void addKept(String path, JsonNode schema, JsonNode file, JsonNode after, List<String> kept) {
+        if (after.isObject()) {
+            after.forEachEntry((name, value) ->
+                    addKept(path + "." + name, schema.path("properties").path(name), file.path(name), value, kept));
+        } else if (file.isMissingNode() && !after.toString().equals(schema.path("default").toString())) {
+            kept.add(path);
         }
-        after.forEachEntry((name, value) -> addKept(path + "." + name, live.path(name), file.path(name), value, kept));
     }
 
     private static boolean isSame(ObjectNode live, ObjectNode after) {
