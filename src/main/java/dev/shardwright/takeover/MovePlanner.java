@@ -97,8 +97,8 @@ record MovePlanner(Observer observer, TakeoverRequest request, TakeoverRecord be
         }
         // An old pod that starts again gets the password that its owner stores now, which may not be the kept one.
         return Stream.of(PodLogins.password(record.typedResource(), namespace), set.get().security().password())
-                .map(password -> PodLogins.ofOld(set.get(), password, request.choices().httpTrust()))
                 .distinct()
+                .map(password -> PodLogins.ofOld(set.get(), password, request.choices().httpTrust()))
                 .toList();
     }
 }

@@ -12,8 +12,11 @@ public record NodeSecurity(NodeSet set) {
     static final String TRANSPORT = "xpack.security.transport.ssl.";
 
     public boolean isEnabled() {
+        if (set.kind() == SourceKind.ECK) {
+            return true;
+        }
         Optional<String> setting = set.setting("xpack.security.enabled");
-        return set.kind() == SourceKind.ECK || (setting.isPresent() ? isTrue(setting) : !isVersion7());
+        return setting.isPresent() ? isTrue(setting) : !isVersion7();
     }
 
     /** Only version 7 has security off by default. */
