@@ -68,6 +68,9 @@ public final class Labels {
     /** Annotation on a trial pod: a digest of the versions of the Secrets and ConfigMaps with which it was created. */
     public static final String TRIAL_INPUTS = Names.GROUP + "/trial-inputs";
 
+    /** Annotation on a trial pod: the containers that have a lower memory limit than in a node, and "Heap" if that is smaller. */
+    public static final String TRIAL_REDUCED = Names.GROUP + "/trial-reduced";
+
     /** Annotation on a StatefulSet: the revisions that are known to start, and the result of the last trial. */
     public static final String TRIALS = Names.GROUP + "/trials";
 

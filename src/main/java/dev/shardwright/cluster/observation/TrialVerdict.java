@@ -119,15 +119,13 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
                 && Objects.toString(pod.getStatus().getReason(), "").startsWith("OutOf");
     }
 
-    /** The cached pod has no limits of init containers, so each of them may have had less than in a node. */
     private static boolean lackedMemoryOfNode(Pod pod, String container, ContainerStateTerminated end) {
-        boolean killed = ExitCause.OUT_OF_MEMORY.equals(end.getReason());
-        if (!Names.CONTAINER.equals(container)) {
-            return killed;
+        if (ExitCause.OUT_OF_MEMORY.equals(end.getReason())) {
+            return TrialPod.hasReducedLimit(pod, container);
         }
-        return killed
-                ? TrialPod.hasReducedLimit(pod)
-                : new ExitCause(pod, container, end).ranOutOfHeap() && TrialPod.hasReducedHeap(pod);
+        return Names.CONTAINER.equals(container)
+                && TrialPod.hasReducedHeap(pod)
+                && new ExitCause(pod, container, end).ranOutOfHeap();
     }
 
     /** Some failures end by themselves, so they count only after a while. */

@@ -27,7 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +46,9 @@ public final class TrialPod {
 
     private static final long HEAP_MEBIBYTES = 640;
     private static final Quantity MEMORY = new Quantity(2 * HEAP_MEBIBYTES + "Mi");
+
+    /** No container has this name, because it has a capital letter. */
+    private static final String HEAP = "Heap";
 
     /** The limit stays as it is, because settings are checked against the number of processors. */
     private static final Quantity CPU_REQUEST = new Quantity("500m");
@@ -84,8 +87,7 @@ public final class TrialPod {
         if (circumstances.checksVersion()) {
             pod.getInitContainers().addFirst(versionCheck(pod, cluster.getSpec().version()));
         }
-        Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
-                .forEach(container -> adapt(container, node));
+        containers(pod).forEach(container -> adapt(container, node));
         for (Container container : pod.getContainers()) {
             container.setStartupProbe(null);
             if (Names.CONTAINER.equals(container.getName())) {
@@ -99,18 +101,15 @@ public final class TrialPod {
         return trial;
     }
 
-    /** Whether Elasticsearch had a lower memory limit in this trial pod than in a node. */
-    public static boolean hasReducedLimit(Pod pod) {
-        return ElasticsearchContainer.in(pod.getSpec())
-                .map(Container::getResources)
-                .map(resources -> resources.getLimits().get("memory"))
-                .filter(MEMORY::equals)
-                .isPresent();
+    /** Whether a container of this trial pod has a lower memory limit than in a node. */
+    public static boolean hasReducedLimit(Pod pod, String container) {
+        String reduced = Labels.annotation(pod, Labels.TRIAL_REDUCED).orElse("");
+        return List.of(reduced.split(",", -1)).contains(container);
     }
 
-    /** Whether Elasticsearch had less heap in this trial pod than in a node. */
+    /** Whether Elasticsearch has less heap in this trial pod than in a node. */
     public static boolean hasReducedHeap(Pod pod) {
-        return PodFiles.heap(pod).equals(Optional.of(HEAP_MEBIBYTES + "Mi"));
+        return hasReducedLimit(pod, HEAP);
     }
 
     /** Whether a container has ended because the image has another version. Its message then says what to do. */
@@ -136,10 +135,32 @@ public final class TrialPod {
         annotations.put(file(PodFiles.SETTINGS), TrialSettings.of(cluster, pool, hostsInFile));
         annotations.put(file(PodFiles.HEAP), PodFiles.heapOptions(heap(pool)) + BOOTSTRAP_CHECKS);
         annotations.put(Labels.TRIAL_INPUTS, circumstances.inputs());
+        annotations.put(Labels.TRIAL_REDUCED, String.join(",", reduced(pool, node.getSpec())));
         return Ownership.metadata(cluster, Names.trialPod(name, pool.name()))
                 .withLabels(labels)
                 .withAnnotations(annotations)
                 .build();
+    }
+
+    private static List<String> reduced(NodePool pool, PodSpec node) {
+        List<String> reduced = new ArrayList<>();
+        if (heap(pool) < Heap.mebibytes(pool).orElseThrow()) {
+            reduced.add(HEAP);
+        }
+        for (Container container : containers(node)) {
+            Quantity limit = container.getResources() == null
+                    ? null
+                    : container.getResources().getLimits().get("memory");
+            if (limit != null && isMore(limit, MEMORY)) {
+                reduced.add(container.getName());
+            }
+        }
+        return reduced;
+    }
+
+    private static List<Container> containers(PodSpec pod) {
+        return Stream.concat(each(pod.getInitContainers()), each(pod.getContainers()))
+                .toList();
     }
 
     private static String file(String name) {

@@ -55,6 +55,9 @@ class TrialPodTest {
         Pod trial = trial(Fixtures.clusterOfPool("resources: {limits: {memory: %s, cpu: 8}}".formatted(ofNode)));
 
         assertThat(file(trial, "heap.options")).contains(heap, "-Des.enforce.bootstrap.checks=true");
+        assertThat(TrialPod.hasReducedHeap(trial))
+                .isEqualTo(TrialPod.hasReducedLimit(trial, "elasticsearch"))
+                .isEqualTo(!ofNode.equals(ofTrial));
         assertThat(elasticsearch(trial).getResources().getLimits())
                 .containsEntry("memory", new Quantity(ofTrial))
                 .containsEntry("cpu", new Quantity("8"));
