@@ -76,6 +76,15 @@ class HttpChangesTest extends OneServerTest {
                 .endsWith("{\"persistent\":{\"cluster.routing.allocation.exclude.shardwright_node\":null}}"));
     }
 
+    @Test
+    void retryOfFailedShardsAsksForNoClusterState() {
+        server.answers(200, "{\"acknowledged\":true}");
+        assertThat(required(api.retryFailedShards()).asOptional()).isPresent();
+        assertThat(server.sent()).singleElement().satisfies(sent -> assertThat(sent)
+                .startsWith("POST /_cluster/reroute?")
+                .contains("retry_failed=true", "filter_path=acknowledged"));
+    }
+
     static Stream<Arguments> refusals() {
         return changes()
                 .flatMap(change -> Stream.of(

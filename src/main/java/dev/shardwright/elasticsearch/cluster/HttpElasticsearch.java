@@ -235,12 +235,13 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
         return change(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
     }
 
-    /** Without a metric, versions before 9 answer with the whole routing table. */
+    /** Without the filter, versions before 9 answer with the whole routing table. */
     @Override
     public Reply<Outcome<Done>> retryFailedShards() {
-        return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
-                .reroute(request -> request.retryFailed(true).metric("version"))
-                .acknowledged()));
+        Map<String, String> parameters = Map.of("master_timeout", "2s", "timeout", "2s", "filter_path", "acknowledged");
+        return change(Request.confirmed(
+                parameters,
+                es -> es.cluster().reroute(request -> request.retryFailed(true)).acknowledged()));
     }
 
     @Override
