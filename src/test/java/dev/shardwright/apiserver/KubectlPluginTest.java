@@ -733,7 +733,7 @@ class KubectlPluginTest {
                         .withNamespace(namespace)
                         .endMetadata()
                         .withNewInvolvedObject()
-                        .withApiVersion(kind.equals("Pod") ? "v1" : "shardwright.dev/v1alpha1")
+                        .withApiVersion("shardwright.dev/v1alpha1")
                         .withKind(kind)
                         .withNamespace(namespace)
                         .withName(name)
