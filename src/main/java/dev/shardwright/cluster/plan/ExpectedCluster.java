@@ -7,6 +7,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
+import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.Awareness;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Quantities;
@@ -42,6 +43,20 @@ final class ExpectedCluster {
         first.nodes().stream().filter(this::isStarting).forEach(node -> start(node, node.intent()));
         first.nodes().stream().filter(this::getsReplicasSoon).forEach(node -> shards.assignReplicas(node, context()));
         createNodes();
+        noteMovingOnlyCopies();
+    }
+
+    /** Elasticsearch chooses where a drained shard goes, and restarts can come before or after that. */
+    private void noteMovingOnlyCopies() {
+        ShardTable table = shards.details().table();
+        List<ShardCopy> only = first.with(Intent.Remove)
+                .flatMap(node -> table.on(node.name()).stream())
+                .filter(copy -> table.others(copy).findAny().isEmpty())
+                .toList();
+        if (!only.isEmpty() && first.with(Intent.Restart).anyMatch(NodeView::holdsShards)) {
+            unknown.add("whether " + RemovalRules.describe(only)
+                    + " move to a node that has yet to restart: without a replica, they then block that restart");
+        }
     }
 
     /** The input of the rules at this point of the change. */
