@@ -42,8 +42,11 @@ final class PreviewStory {
     /** An edit that is not applied is observed for this number of milliseconds. */
     private static final int UNAPPLIED = 40_000;
 
-    /** A change in which no pod has changed for this number of milliseconds is blocked. */
-    private static final int BLOCKED_AFTER = 240_000;
+    /** A change is blocked if no pod has changed for this number of milliseconds, and its status is Stalled. */
+    private static final int STALLED_AFTER = 240_000;
+
+    /** The same with any status. Elasticsearch delays the allocation of a replica for minutes. */
+    private static final int BLOCKED_AFTER = 1_200_000;
 
     /** The other mistakes make pods that do not start, which only a trial finds. */
     private static final List<Edit> VALID = List.of(
@@ -233,7 +236,8 @@ final class PreviewStory {
                     && pods().values().stream().noneMatch(Pod::isMarkedForDeletion)) {
                 return true;
             }
-        } while (world.clock().now() - podsChangedAt < BLOCKED_AFTER);
+        } while (world.clock().now() - podsChangedAt
+                < (world.resource().condition("Stalled", "True").isPresent() ? STALLED_AFTER : BLOCKED_AFTER));
         return false;
     }
 

@@ -44,6 +44,18 @@ final class ExpectedCluster {
         first.nodes().stream().filter(this::getsReplicasSoon).forEach(node -> shards.assignReplicas(node, context()));
         createNodes();
         noteMovingOnlyCopies();
+        noteLateReplicas();
+    }
+
+    /** A replica that has no place yet can still get one on a node that leaves, and must then be drained too. */
+    private void noteLateReplicas() {
+        List<ShardCopy> waiting = shards.details().table().notStarted();
+        first.with(Intent.Remove)
+                .filter(node -> node.holdsShards() && !first.isDraining(node) && !waiting.isEmpty())
+                .filter(node -> node.pod().filter(pod -> !StuckPods.isLate(pod, first.now())).isPresent())
+                .findFirst()
+                .ifPresent(node -> unknown.add("whether " + node.name() + ", which has just started, gets "
+                        + RemovalRules.describe(waiting) + " before its drain, and whether these can leave it again"));
     }
 
     /** Elasticsearch chooses where a drained shard goes, and restarts can come before or after that. */
