@@ -70,11 +70,18 @@ public final class KibanaRemoval {
 
     public FinishPlan before(FinishPlan cluster) {
         Stream<Step> steps = deleted.stream()
-                .map(object -> object.isMarkedForDeletion() ? Cleanup.awaitDeletion(object) : Cleanup.delete(object));
+                .map(object -> object.isMarkedForDeletion() ? Cleanup.awaitDeletion(object) : delete(object));
         return new FinishPlan(
                 Stream.concat(obstacles.stream(), cluster.obstacles().stream()).toList(),
                 Stream.concat(steps, cluster.steps().stream()).toList(),
                 Stream.concat(dependents.stream().map(Metadata::title), cluster.dependents().stream()).toList());
+    }
+
+    /** The new Kibana has the same name, so the line must say which one goes. */
+    private static Step delete(HasMetadata object) {
+        return Kind.of(object) == Kind.ECK_KIBANA
+                ? new Step.Delete("Delete ECK's " + Metadata.title(object), object)
+                : Cleanup.delete(object);
     }
 
     /** The records of a release that also has the cluster are deleted with that. */
