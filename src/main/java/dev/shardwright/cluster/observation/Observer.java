@@ -138,6 +138,6 @@ public final class Observer {
     private static boolean isTerminating(PersistentVolumeClaim claim, Set<String> statefulSets) {
         return VolumeClaims.isDeleted(claim)
                 || claim.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(o -> o.getKind().equals("StatefulSet") && !statefulSets.contains(o.getUid()));
+                        .anyMatch(o -> Ownership.isKind(o, "apps", "StatefulSet") && !statefulSets.contains(o.getUid()));
     }
 }
