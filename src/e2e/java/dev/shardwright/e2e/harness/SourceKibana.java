@@ -10,13 +10,11 @@ public final class SourceKibana implements KibanaApi {
     private final SourceApplication client;
     private final String password;
     private final String url;
-    
 
     private SourceKibana(SourceApplication client, String password, String url) {
         this.client = client;
         this.password = password;
         this.url = url;
-        
     }
 
     /** Returns when it is available. The requests come from the pod of the application. */

@@ -40,7 +40,6 @@ record Surroundings(SourceKibana kibana, String connector, OwnKey key) {
         assertThat(kibanas).hasSize(1);
         new KibanaResource(cluster, kibanas.getFirst().getMetadata().getName())
                 .awaitReady();
-        
         assertThat(kibana.runsConnector(connector))
                 .as("the connector runs at the old address")
                 .isTrue();
