@@ -63,14 +63,17 @@ final class TrialSection implements Section {
         double stop = FastWaiting.seconds(() -> {
             live.apply(spec ->
                     spec.put("/update/trial", trial).put("/config/search.max_buckets", String.valueOf(changes)));
-            FastWaiting.until("a node to stop", () -> running().stream()
-                            .filter(pod -> old.contains(Pods.uid(pod)))
-                            .count()
-                    < old.size());
+            FastWaiting.until(
+                    "a node to stop",
+                    () -> running().stream()
+                                    .filter(pod -> old.contains(Pods.uid(pod)))
+                                    .count()
+                            < old.size());
         });
         FastWaiting.until("a new pod", () -> successor(old).isPresent());
         starts.add(FastWaiting.seconds(() -> FastWaiting.until(
-                "a ready node", () -> successor(old).filter(Readiness::isPodReady).isPresent())));
+                "a ready node",
+                () -> successor(old).filter(Readiness::isPodReady).isPresent())));
         return stop;
     }
 

@@ -40,7 +40,8 @@ public record ElasticClusterStatus(
         List<NodePlanStatus> plan,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonPropertyDescription("One entry for each pool whose changed pod template is tried, until its nodes have it.")
+        @JsonPropertyDescription(
+                "One entry for each pool whose changed pod template is tried, until its nodes have it.")
         List<TrialStatus> trials,
 
         @JsonPropertyDescription("One entry for each pool with autoscaling: its size, and why.")

@@ -72,8 +72,7 @@ final class ClusterReferences {
     Set<String> secrets(ElasticCluster cluster) {
         return Stream.concat(
                         repositories(cluster).stream().flatMap(r -> RepositoryKeys.secretName(r).stream()),
-                        kibanas(cluster).stream()
-                                .map(KibanaNames::user))
+                        kibanas(cluster).stream().map(KibanaNames::user))
                 .collect(Collectors.toSet());
     }
 }

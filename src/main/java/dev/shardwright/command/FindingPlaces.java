@@ -71,7 +71,8 @@ final class FindingPlaces {
         String before = path.startsWith(": ") ? ": " : ".";
         return parent.propertyStream()
                 .map(field -> new Step(field.getKey(), field.getValue(), before + field.getKey()))
-                .filter(step -> path.startsWith(step.text()) && endsAt(path, step.text().length()))
+                .filter(step ->
+                        path.startsWith(step.text()) && endsAt(path, step.text().length()))
                 .max(Comparator.comparingInt(step -> step.text().length()));
     }
 

@@ -137,7 +137,10 @@ final class ManifestFiles {
         for (int i = Math.max(0, lines.size() - 2); i < lines.size(); i++) {
             Matcher template = TEMPLATE.matcher(lines.get(i));
             if (template.find()) {
-                return at(file, new Place(i + 1, template.end() - 1), "this is a template, not a manifest: " + render(command));
+                return at(
+                        file,
+                        new Place(i + 1, template.end() - 1),
+                        "this is a template, not a manifest: " + render(command));
             }
             Matcher start = UP_TO_VALUE.matcher(lines.get(i));
             Optional<String> invisible = start.lookingAt() ? InvisibleCharacter.in(start.group()) : Optional.empty();

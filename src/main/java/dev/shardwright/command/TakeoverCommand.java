@@ -70,7 +70,9 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--without-snapshot", description = "begin although there is no snapshot of the last 24 hours")
     boolean withoutSnapshot;
 
-    @Option(names = "--without-kibana", description = "leave Kibana with its old owner; its encryption keys are still saved")
+    @Option(
+            names = "--without-kibana",
+            description = "leave Kibana with its old owner; its encryption keys are still saved")
     boolean withoutKibana;
 
     @Option(names = "--accept-changes", description = "begin although something is different afterwards")
@@ -79,7 +81,9 @@ final class TakeoverCommand implements Callable<Integer> {
     @Option(names = "--gitops-suspended", description = "confirm that Argo CD or Flux does not apply the old objects")
     boolean gitOpsSuspended;
 
-    @Option(names = "--gitops-removed", description = "for --finish: confirm that Argo CD or Flux no longer has the old objects")
+    @Option(
+            names = "--gitops-removed",
+            description = "for --finish: confirm that Argo CD or Flux no longer has the old objects")
     boolean gitOpsRemoved;
 
     @Option(
@@ -94,7 +98,11 @@ final class TakeoverCommand implements Callable<Integer> {
             description = "the certificate of the old nodes or of their authority, in PEM format")
     String httpCa;
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "stop if one wait lasts longer, such as 90s, 6m or 1h; a plain number is minutes; default: 30m")
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description =
+                    "stop if one wait lasts longer, such as 90s, 6m or 1h; a plain number is minutes; default: 30m")
     String timeout = "30";
 
     @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: KUBECONFIG, or ~/.kube/config")
@@ -119,7 +127,8 @@ final class TakeoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Duration patience = TakeoverRequest.patience(timeout)
                 .orElseThrow(() -> new InvalidInputException(
-                        "--timeout must be at least 1 second, written as 90s, 6m, 1h30m or a number of minutes: " + timeout));
+                        "--timeout must be at least 1 second, written as 90s, 6m, 1h30m or a number of minutes: "
+                                + timeout));
         if (Stream.of(printResource, rollback, finish).filter(given -> given).count() > 1) {
             throw new InvalidInputException("use either --print-resource, --rollback or --finish");
         }
@@ -131,7 +140,7 @@ final class TakeoverCommand implements Callable<Integer> {
         if (trust.filter(pem -> PemBlocks.of(pem).isEmpty()).isPresent()) {
             throw new InvalidInputException("--http-ca: " + httpCa + " has no certificate in PEM format");
         }
-        
+
         List<JsonNode> given = file == null ? List.of() : new ManifestFiles(List.of(file), terminal.in()).documents();
         Choices choices = new Choices(
                 fullStop,
@@ -143,7 +152,9 @@ final class TakeoverCommand implements Callable<Integer> {
                 trust,
                 withoutKibana,
                 given.stream()
-                        .filter(document -> Kind.KIBANA.is(document.path("apiVersion").asText(), document.path("kind").asText()))
+                        .filter(document -> Kind.KIBANA.is(
+                                document.path("apiVersion").asText(),
+                                document.path("kind").asText()))
                         .map(ObjectNode.class::cast)
                         .toList());
         Goal goal = finish ? Goal.FINISH : rollback ? Goal.ROLLBACK : Goal.MOVE;
@@ -154,7 +165,13 @@ final class TakeoverCommand implements Callable<Integer> {
                             Optional.ofNullable(namespace))
                     .run(
                             new TakeoverRequest(
-                                    Optional.ofNullable(source), mode, goal, gitOpsRemoved, patience, choices, commandLines()),
+                                    Optional.ofNullable(source),
+                                    mode,
+                                    goal,
+                                    gitOpsRemoved,
+                                    patience,
+                                    choices,
+                                    commandLines()),
                             terminal.out(),
                             terminal.err())
                     .number();
@@ -171,9 +188,7 @@ final class TakeoverCommand implements Callable<Integer> {
         addOption(options, "--source", source);
         addOption(options, "--http-ca", httpCa);
         List<String> program = Program.words(
-                Path.of(System.getProperty("java.home")),
-                System.getProperty("java.class.path"),
-                System.getenv());
+                Path.of(System.getProperty("java.home")), System.getProperty("java.class.path"), System.getenv());
         return new CommandLines(program, connection, options);
     }
 
@@ -185,9 +200,9 @@ final class TakeoverCommand implements Callable<Integer> {
 
     private static ObjectNode resource(String name, List<JsonNode> documents) {
         List<ObjectNode> clusters = documents.stream()
-                        .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
-                        .map(ObjectNode.class::cast)
-                        .toList();
+                .filter(document -> document.path("kind").asText().equals("ElasticCluster"))
+                .map(ObjectNode.class::cast)
+                .toList();
         if (clusters.size() != 1
                 || !clusters.getFirst().at("/metadata/name").isTextual()
                 || !clusters.getFirst().at("/spec/nodePools").isArray()) {

@@ -18,7 +18,8 @@ public final class ContentSpecCheck {
         return Declared.of(spec).invalid().values().stream()
                 .map(found -> new SpecProblem(
                         found.reason(),
-                        "spec." + found.id().section().field() + "." + found.id().name() + ": " + found.message()))
+                        "spec." + found.id().section().field() + "."
+                                + found.id().name() + ": " + found.message()))
                 .toList();
     }
 }

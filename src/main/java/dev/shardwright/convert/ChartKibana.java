@@ -48,8 +48,14 @@ final class ChartKibana {
     private OldPods convert(List<OldPods> clusters) {
         Field spec = document.get("spec");
         image();
-        kibana.spec().put("replicas", spec.get("replicas").integer(0, KibanaDraft.MOST_REPLICAS).orElse(1));
-        document.get("metadata", "annotations", "deployment.kubernetes.io/revision").skip();
+        kibana.spec()
+                .put(
+                        "replicas",
+                        spec.get("replicas")
+                                .integer(0, KibanaDraft.MOST_REPLICAS)
+                                .orElse(1));
+        document.get("metadata", "annotations", "deployment.kubernetes.io/revision")
+                .skip();
         ChartWorkload.metadata(document, pod, LABELS, kibana.resource());
         spec.skipAll("selector", "strategy", "revisionHistoryLimit", "progressDeadlineSeconds");
         Memory.resources(kibana.spec(), pod.main().get("resources"));
@@ -57,7 +63,8 @@ final class ChartKibana {
         pod.variable("ELASTICSEARCH_URL").skip();
         kibana.readVariables(pod, document.source().name());
         List<String> usedFiles = settings.list().stream()
-                .filter(setting -> KibanaDraft.isOfConnection(setting.name()) || setting.name().startsWith(SSL))
+                .filter(setting -> KibanaDraft.isOfConnection(setting.name())
+                        || setting.name().startsWith(SSL))
                 .flatMap(setting -> ValueList.of(setting.value()).stream())
                 .filter(path -> path.startsWith("/"))
                 .toList();
@@ -99,7 +106,12 @@ final class ChartKibana {
         }
         for (String name : KibanaNames.KEYS) {
             settings.peek(name).ifPresent(key -> kibana.keys()
-                    .addFile(name, "configmap", file.get().configMapName(), file.get().key(), key.field().key()));
+                    .addFile(
+                            name,
+                            "configmap",
+                            file.get().configMapName(),
+                            file.get().key(),
+                            key.field().key()));
         }
         kibana.keys().addReferences(settings);
     }
@@ -132,19 +144,27 @@ final class ChartKibana {
     }
 
     private void certificate() {
-        boolean isEnabled = settings.take(SSL + "enabled").filter(on -> on.is("true")).isPresent()
-                || pod.takeVariable("KIBANA_SERVER_ENABLE_TLS").filter("true"::equals).isPresent();
+        boolean isEnabled =
+                settings.take(SSL + "enabled").filter(on -> on.is("true")).isPresent()
+                        || pod.takeVariable("KIBANA_SERVER_ENABLE_TLS")
+                                .filter("true"::equals)
+                                .isPresent();
         Optional<SourcePod.MountedFile> certificate = fileOf(SSL + "certificate", "tls.crt");
         Optional<SourcePod.MountedFile> key = fileOf(SSL + "key", "tls.key");
         settings.takeAll(SSL + "keystore");
         if (!isEnabled) {
             kibana.spec().withObject("/http/tls").put("disabled", true);
-        } else if (certificate.isPresent() && key.isPresent()
+        } else if (certificate.isPresent()
+                && key.isPresent()
                 && certificate.get().secretName().equals(key.get().secretName())) {
-            kibana.spec().withObject("/http/tls").put("secretName", certificate.get().secretName());
+            kibana.spec()
+                    .withObject("/http/tls")
+                    .put("secretName", certificate.get().secretName());
         } else if (!kibana.isTakenOver()) {
-            pod.main().get("volumeMounts").warn(WaysOut.ISSUED_HTTP_CERTIFICATE + " of Kibana. To keep yours, put it"
-                    + " into a Secret as tls.crt and tls.key, and name that in http.tls.secretName");
+            pod.main()
+                    .get("volumeMounts")
+                    .warn(WaysOut.ISSUED_HTTP_CERTIFICATE + " of Kibana. To keep yours, put it"
+                            + " into a Secret as tls.crt and tls.key, and name that in http.tls.secretName");
         }
     }
 
@@ -183,7 +203,8 @@ final class ChartKibana {
 
     /** Leaves out the mounts of files that the operator provides, unless another setting needs them. */
     private void skipMounts(List<String> files) {
-        String others = settings.list().stream().map(Settings.Setting::value).toList() + " " + pod.main().get("env").rest();
+        String others = settings.list().stream().map(Settings.Setting::value).toList() + " "
+                + pod.main().get("env").rest();
         files.stream()
                 .flatMap(file -> pod.mountOf(file).stream())
                 .filter(mount -> !others.contains(SourcePod.pathOf(mount)))

@@ -96,7 +96,8 @@ public final class Converter {
             add(EckKibana.convert(document, input, isTakenOver));
             return;
         }
-        List<OldPods> clusters = oldPods.stream().filter(pods -> !pods.isKibana()).toList();
+        List<OldPods> clusters =
+                oldPods.stream().filter(pods -> !pods.isKibana()).toList();
         KibanaDeployment.container(document.peek())
                 .ifPresent(container -> add(ChartKibana.convert(document, container, input, clusters, isTakenOver)));
     }

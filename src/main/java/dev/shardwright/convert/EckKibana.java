@@ -38,7 +38,9 @@ final class EckKibana {
         String name = document.source().name();
         ResourceMetadata.copy(document.get("metadata"), kibana.resource());
         EckFields.versionAndImage(source, spec);
-        spec.put("replicas", source.get("count").integer(0, KibanaDraft.MOST_REPLICAS).orElse(0));
+        spec.put(
+                "replicas",
+                source.get("count").integer(0, KibanaDraft.MOST_REPLICAS).orElse(0));
         kibana.settings().addAll(source.get("config"));
         // ECK merges the keys that it generates and those in config into this file.
         KibanaNames.KEYS.forEach(
@@ -52,7 +54,8 @@ final class EckKibana {
             kibana.skipConnection();
         } else {
             cluster(source.get("elasticsearchRef"));
-            ObjectNode service = ServiceFields.convert(source.get("http", "service"), KibanaNames.PORT, kibana.resource());
+            ObjectNode service =
+                    ServiceFields.convert(source.get("http", "service"), KibanaNames.PORT, kibana.resource());
             if (!service.isEmpty()) {
                 spec.withObjectProperty("http").set("service", service);
             }
@@ -77,7 +80,8 @@ final class EckKibana {
     private void refuseFilesOfEck(SourcePod pod) {
         for (Settings.Setting setting : kibana.settings().list()) {
             boolean isMissing = ValueList.of(setting.value()).stream()
-                    .anyMatch(path -> FILE_OF_ECK.matcher(path).matches() && pod.mountOf(path).isEmpty());
+                    .anyMatch(path -> FILE_OF_ECK.matcher(path).matches()
+                            && pod.mountOf(path).isEmpty());
             if (isMissing) {
                 kibana.settings().take(setting.name());
                 setting.refuse("only ECK mounts this file. Mount it in podTemplate, and add the setting to config");
@@ -90,7 +94,8 @@ final class EckKibana {
         Optional<String> namespace = reference.get("namespace").text();
         Optional<String> secret = reference.get("secretName").text();
         String own = source.source().namespace();
-        if (name.isPresent() && (namespace.isEmpty() || own.isEmpty() || namespace.get().equals(own))) {
+        if (name.isPresent()
+                && (namespace.isEmpty() || own.isEmpty() || namespace.get().equals(own))) {
             kibana.show(name.get());
             if (namespace.isPresent() && own.isEmpty()) {
                 reference

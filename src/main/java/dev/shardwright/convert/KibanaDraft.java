@@ -103,9 +103,12 @@ final class KibanaDraft {
     /** Such a variable would override what the operator sets, so the others of its source are listed one by one. */
     private void readAll(Field source, Map<String, String> byVariable, String deployment) {
         boolean isSecret = source.peek().has("secretRef");
-        String name = source.peek().at(isSecret ? "/secretRef/name" : "/configMapRef/name").asText();
+        String name = source.peek()
+                .at(isSecret ? "/secretRef/name" : "/configMapRef/name")
+                .asText();
         String prefix = source.peek().path("prefix").asText("");
-        Set<String> names = input.keysOf(isSecret ? "Secret" : "ConfigMap", name, source).orElse(Set.of());
+        Set<String> names =
+                input.keysOf(isSecret ? "Secret" : "ConfigMap", name, source).orElse(Set.of());
         boolean overrides = names.stream().anyMatch(key -> byVariable.containsKey(prefix + key));
         for (String key : names) {
             ObjectNode variable = JSON.createObjectNode().put("name", prefix + key);
@@ -143,7 +146,9 @@ final class KibanaDraft {
     }
 
     void skipConnection() {
-        SettingsRule.owned().keySet().stream().filter(KibanaDraft::isOfConnection).forEach(settings::take);
+        SettingsRule.owned().keySet().stream()
+                .filter(KibanaDraft::isOfConnection)
+                .forEach(settings::take);
     }
 
     static boolean isOfConnection(String setting) {
@@ -157,10 +162,13 @@ final class KibanaDraft {
         address();
         ObjectNode config = config();
         ObjectNode template = PodOverlay.of(
-                pod, new PodOverlay.Target(KibanaNames.CONTAINER, OWN_VOLUMES, Set.of(), KibanaDraft::problems), config);
+                pod,
+                new PodOverlay.Target(KibanaNames.CONTAINER, OWN_VOLUMES, Set.of(), KibanaDraft::problems),
+                config);
         // In front, because the variables of env override those of envFrom.
         addedVariables.stream()
-                .filter(variable -> !pod.main().peek().path("env").findValues("name").contains(variable.get("name")))
+                .filter(variable ->
+                        !pod.main().peek().path("env").findValues("name").contains(variable.get("name")))
                 .forEach(variable -> PodOverlay.mainOf(template, KibanaNames.CONTAINER)
                         .withArray("env")
                         .insert(0, variable));
@@ -196,8 +204,8 @@ final class KibanaDraft {
         if (isTakenOver) {
             return;
         }
-        earlier.ifPresent(setting -> setting.refuse(
-                "it has keys, which are not printed. Put the setting into a Secret of secureSettings"));
+        earlier.ifPresent(setting ->
+                setting.refuse("it has keys, which are not printed. Put the setting into a Secret of secureSettings"));
         Field place = document.get("metadata", "name");
         Optional<String> advice = keys.advice(resource.at("/metadata/name").asText());
         if (isGiven || document.isLive()) {

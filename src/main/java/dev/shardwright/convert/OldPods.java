@@ -46,7 +46,10 @@ record OldPods(
                 resource,
                 List.of(labels),
                 List.of(resource.at("/spec/replicas").asInt()),
-                common(resource, "/spec", Labels.ofKibana(resource.at("/metadata/name").asText())),
+                common(
+                        resource,
+                        "/spec",
+                        Labels.ofKibana(resource.at("/metadata/name").asText())),
                 services(input, document, List.of(labels), "-kb-http"));
     }
 

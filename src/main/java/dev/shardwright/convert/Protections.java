@@ -59,7 +59,8 @@ record Protections(OldPods pods) {
         boolean limitsEgress = (types.isEmpty() ? !spec.path("egress").isEmpty() : types.contains("Egress"))
                 && spec.path("egress")
                         .valueStream()
-                        .noneMatch(rule -> rule.path("to").isEmpty() && rule.path("ports").isEmpty());
+                        .noneMatch(rule ->
+                                rule.path("to").isEmpty() && rule.path("ports").isEmpty());
         if (limitsEgress && pods.areLostBy(selector)) {
             field.get("egress")
                     .warn(WaysOut.NETWORK_POLICY + " limits what the old pods reach, and does not select the new ones."
@@ -69,8 +70,8 @@ record Protections(OldPods pods) {
                 .flatMap(rules -> spec.path(rules).findValues("podSelector").stream())
                 .anyMatch(pods::areLostBy);
         if (isPeer && !pods.areLostBy(selector)) {
-            field.warn(WaysOut.NETWORK_POLICY + " names the old pods as a peer, so it blocks the new ones. Add the peer "
-                    + pods.newLabel());
+            field.warn(WaysOut.NETWORK_POLICY
+                    + " names the old pods as a peer, so it blocks the new ones. Add the peer " + pods.newLabel());
         }
     }
 
@@ -124,7 +125,9 @@ record Protections(OldPods pods) {
         String text = spec.peek().toString();
         for (String service : pods.services()) {
             String place = spec.source().kind().equals("CronJob") ? "[\"/@ =]" : "\"(name|serviceName|host)\":\"";
-            if (Pattern.compile(place + Pattern.quote(service) + "[\".:/]").matcher(text).find()) {
+            if (Pattern.compile(place + Pattern.quote(service) + "[\".:/]")
+                    .matcher(text)
+                    .find()) {
                 spec.warn("it names the old Service " + service + ", so it does not reach the new pods. Change it to "
                         + (pods.isKibana() ? KibanaNames.service(pods.name()) : Names.httpService(pods.name())));
             }

@@ -62,7 +62,8 @@ final class ResourceMetadata {
     static void copy(Field metadata, ObjectNode resource) {
         if (!ValueList.of(metadata.get("finalizers").peek()).stream().allMatch(KNOWN_FINALIZER.asMatchPredicate())) {
             metadata.get("finalizers")
-                    .warn("they are not copied, so nothing delays a deletion. Add them if their controller knows this kind");
+                    .warn(
+                            "they are not copied, so nothing delays a deletion. Add them if their controller knows this kind");
         }
         Field annotations = metadata.get("annotations");
         for (String kind : List.of("labels", "annotations")) {
@@ -109,7 +110,8 @@ final class ResourceMetadata {
                         + " changes nodes and disks, but not CPU and memory");
             case "downward-node-labels" ->
                 annotation.refuse("only ECK copies labels of the host to the pods. For zones, set placement.zoneKey");
-            default -> annotation.refuse("only ECK reads it. Remove it, and see the fields of update in docs/reference.md");
+            default ->
+                annotation.refuse("only ECK reads it. Remove it, and see the fields of update in docs/reference.md");
         }
     }
 

@@ -45,7 +45,8 @@ final class SavedKeys {
     /** A file can refer to a variable in place of the key. */
     void addReferences(Settings settings) {
         for (String name : KibanaNames.KEYS) {
-            Matcher reference = REFERENCE.matcher(settings.peek(name).map(Settings.Setting::text).orElse(""));
+            Matcher reference = REFERENCE.matcher(
+                    settings.peek(name).map(Settings.Setting::text).orElse(""));
             if (reference.matches()) {
                 variableInFile.put(name, reference.group(1));
             }
@@ -58,7 +59,10 @@ final class SavedKeys {
         variables.put(
                 name,
                 secret.isObject()
-                        ? value("secret", secret.path("name").asText(), secret.path("key").asText())
+                        ? value(
+                                "secret",
+                                secret.path("name").asText(),
+                                secret.path("key").asText())
                         : kubectl + " exec " + quoted("deployment/" + deployment) + " -- printenv " + quoted(name));
     }
 

@@ -82,7 +82,8 @@ record SourcePod(Field template, Field main) {
     /** Where a file of Elasticsearch comes from. A relative path begins in the configuration directory. */
     Optional<MountedFile> file(String path) {
         String absolute = path.startsWith("/") ? path : PodPaths.CONFIG + "/" + path;
-        return mountOf(absolute).flatMap(mount -> file(
+        return mountOf(absolute)
+                .flatMap(mount -> file(
                         mount,
                         (mount.peek().path("subPath").asText("")
                                         + absolute.substring(pathOf(mount).length()))

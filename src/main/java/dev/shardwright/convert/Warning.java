@@ -32,8 +32,9 @@ public record Warning(SourceObject source, String field, String wayOut) {
         Map<SourceObject, List<Warning>> bySource = grouped(equal, Warning::source);
         List<String> places = new ArrayList<>();
         grouped(bySource.keySet(), source -> fields(bySource.get(source)))
-                .forEach((fields, sources) -> places.add(
-                        sources.stream().map(SourceObject::toString).collect(Collectors.joining(", ")) + ": " + fields));
+                .forEach((fields, sources) ->
+                        places.add(sources.stream().map(SourceObject::toString).collect(Collectors.joining(", ")) + ": "
+                                + fields));
         return String.join("; ", places);
     }
 

@@ -67,9 +67,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                 names(view.kibana(), ClusterDomain.current()).stream()
                         .filter(name -> !LeafRequest.isName(name))
                         .findFirst()
-                        .map(text -> new Finding(
-                                KibanaReason.InvalidSpec,
-                                LeafRequest.notAName(text))));
+                        .map(text -> new Finding(KibanaReason.InvalidSpec, LeafRequest.notAName(text))));
     }
 
     /**

@@ -48,7 +48,8 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
         settings("spec.config", SettingsRule.names(spec.config())).ifPresent(found::add);
         PodTemplateRule.problem(spec.podTemplate()).ifPresent(found::add);
         if (isUpgrade()) {
-            PodTemplateRule.problemOfUpgrade(spec.podTemplate(), running.get(), version().get())
+            PodTemplateRule.problemOfUpgrade(
+                            spec.podTemplate(), running.get(), version().get())
                     .ifPresent(found::add);
         }
         found.addAll(SecretSettings.of(
@@ -90,7 +91,9 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
     public static Optional<SpecProblem> ofNewKeys(Kibana kibana, List<Kibana> all) {
         String secret = KibanaView.keysSecret(kibana);
         Optional<String> shared = ClusterResources.ranked(all).stream()
-                .takeWhile(other -> !other.getMetadata().getName().equals(kibana.getMetadata().getName()))
+                .takeWhile(other -> !other.getMetadata()
+                        .getName()
+                        .equals(kibana.getMetadata().getName()))
                 .filter(other -> other.getSpec().sharesClusterWith(kibana.getSpec()))
                 .map(KibanaView::keysSecret)
                 .findFirst();
@@ -109,13 +112,16 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
 
     private Optional<Finding> settings(String field, Collection<String> names) {
         Optional<Finding> ofUpgrade = isUpgrade()
-                ? SettingsRule.problemOfUpgrade(field, names, running.get(), version().get())
+                ? SettingsRule.problemOfUpgrade(
+                        field, names, running.get(), version().get())
                 : Optional.empty();
         return ofUpgrade.or(() -> SettingsRule.problem(field, names, version()));
     }
 
     private boolean isUpgrade() {
-        return running.isPresent() && version().isPresent() && running.get().compareTo(version().get()) < 0;
+        return running.isPresent()
+                && version().isPresent()
+                && running.get().compareTo(version().get()) < 0;
     }
 
     private VersionRule versionRule() {

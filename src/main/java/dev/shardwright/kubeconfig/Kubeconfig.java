@@ -46,8 +46,8 @@ public record Kubeconfig(Optional<Path> file, Optional<String> context) {
                     ? Config.fromKubeconfig(context.orElse(null), file.get().toFile())
                     : Config.autoConfigure(context.orElse(null));
         } catch (RuntimeException e) {
-            throw new InvalidException("the kubeconfig " + file.map(path -> path + " ").orElse("")
-                    + "cannot be read: check it with kubectl config view");
+            throw new InvalidException("the kubeconfig "
+                    + file.map(path -> path + " ").orElse("") + "cannot be read: check it with kubectl config view");
         }
     }
 

@@ -19,13 +19,16 @@ public final class ManifestSecret {
         JsonNode json = manifest.json();
         Map<String, String> data = new TreeMap<>();
         try {
-            json.path("data").properties().forEach(entry -> data.put(entry.getKey(), encoded(decoded(entry.getValue()))));
+            json.path("data")
+                    .properties()
+                    .forEach(entry -> data.put(entry.getKey(), encoded(decoded(entry.getValue()))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
         json.path("stringData")
                 .properties()
-                .forEach(entry -> data.put(entry.getKey(), encoded(entry.getValue().asText(""))));
+                .forEach(entry ->
+                        data.put(entry.getKey(), encoded(entry.getValue().asText(""))));
         if (json.has("sops") || data.isEmpty()) {
             return Optional.empty();
         }

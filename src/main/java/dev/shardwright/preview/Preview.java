@@ -39,7 +39,8 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
         if (!compared) {
             return Result.Valid;
         }
-        return report.change() == Change.UNKNOWN && WITH_PODS.contains(report.id().kind())
+        return report.change() == Change.UNKNOWN
+                        && WITH_PODS.contains(report.id().kind())
                 ? Result.Unknown
                 : Result.NoRestart;
     }

@@ -66,7 +66,9 @@ public final class Resources {
     public <T extends HasMetadata> List<T> beside(Class<T> kind, HasMetadata resource) {
         return ours.values().stream()
                 .filter(manifest -> manifest.is(kind)
-                        && manifest.id().namespace().equals(resource.getMetadata().getNamespace()))
+                        && manifest.id()
+                                .namespace()
+                                .equals(resource.getMetadata().getNamespace()))
                 .map(manifest -> kind.cast(get(manifest.id()).orElseThrow()))
                 .toList();
     }

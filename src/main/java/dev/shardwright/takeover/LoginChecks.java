@@ -28,14 +28,17 @@ record LoginChecks(Source source, Namespace namespace, Choices choices, CommandL
         List<String> refusing = new ArrayList<>();
         replies.forEach((pod, reply) -> {
             if (reply instanceof Reply.Failure<?> failure) {
-                podsByError.computeIfAbsent(failure.message(), any -> new ArrayList<>()).add(pod);
+                podsByError
+                        .computeIfAbsent(failure.message(), any -> new ArrayList<>())
+                        .add(pod);
                 if (failure.problem() == FailureKind.UNAUTHORIZED) {
                     refusing.add(pod);
                 }
             }
         });
         List<String> obstacles = new ArrayList<>();
-        podsByError.forEach((error, pods) -> obstacles.add("The user elastic cannot log in to " + String.join(", ", pods) + ": " + error));
+        podsByError.forEach((error, pods) ->
+                obstacles.add("The user elastic cannot log in to " + String.join(", ", pods) + ": " + error));
         if (!refusing.isEmpty()) {
             advice(replies.keySet(), refusing).ifPresent(obstacles::add);
         }
@@ -50,21 +53,25 @@ record LoginChecks(Source source, Namespace namespace, Choices choices, CommandL
         if (source.kind() == SourceKind.ECK || key.isEmpty()) {
             return Optional.empty();
         }
-        String cause = "Until the password is set with the API, each pod has the one with which it has started, in its variable "
-                + variable + ". "
-                + (source.kind() == SourceKind.ELASTIC_CHART
-                        ? "Unless you give the chart a password, each helm upgrade writes a new random one into "
-                        : "A pod that starts gets it from ")
-                + key.get() + ". ";
+        String cause =
+                "Until the password is set with the API, each pod has the one with which it has started, in its variable "
+                        + variable + ". "
+                        + (source.kind() == SourceKind.ELASTIC_CHART
+                                ? "Unless you give the chart a password, each helm upgrade writes a new random one into "
+                                : "A pod that starts gets it from ")
+                        + key.get() + ". ";
         String oldest = pods.stream().min(Comparator.comparing(this::creation)).orElseThrow();
-        if (!refusing.contains(oldest) && choices.password(front).equals(front.security().password())) {
-            return Optional.of(cause + "Restart the pods that refuse, one at a time, and wait for the health green after each:"
-                    + refusing.stream()
-                            .map(pod -> "\n  " + commands.kubectl("delete", "pod", pod))
-                            .collect(Collectors.joining()));
+        if (!refusing.contains(oldest)
+                && choices.password(front).equals(front.security().password())) {
+            return Optional.of(
+                    cause + "Restart the pods that refuse, one at a time, and wait for the health green after each:"
+                            + refusing.stream()
+                                    .map(pod -> "\n  " + commands.kubectl("delete", "pod", pod))
+                                    .collect(Collectors.joining()));
         }
-        return Optional.of(cause + "Put the password of the oldest pod back, and check again without --password-secret:\n  "
-                + restoring(oldest, variable, key.get()));
+        return Optional.of(
+                cause + "Put the password of the oldest pod back, and check again without --password-secret:\n  "
+                        + restoring(oldest, variable, key.get()));
     }
 
     /** The password is not printed, and the Secret stays as it is if the pod cannot be asked. */

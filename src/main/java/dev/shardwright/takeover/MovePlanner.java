@@ -45,7 +45,8 @@ record MovePlanner(Observer observer, TakeoverRequest request, TakeoverRecord be
                 && Cleanup.copies(namespace, begun.cluster()).isEmpty();
         Step end = rolledBack
                 ? new Step.Finished(Outline.afterRollback(begun, request.commands()))
-                : new Step.Blocked("Another run has changed the direction, or ConfigMap " + name + " was changed or deleted.");
+                : new Step.Blocked(
+                        "Another run has changed the direction, or ConfigMap " + name + " was changed or deleted.");
         return new StepLoop.Planned(end, stored, Optional.empty());
     }
 
@@ -76,7 +77,8 @@ record MovePlanner(Observer observer, TakeoverRequest request, TakeoverRecord be
         Map<String, List<PodLogin>> bySet = new HashMap<>();
         for (Side side : List.of(record.to(), record.to().other())) {
             for (Node node : record.nodes()) {
-                List<PodLogin> logins = bySet.computeIfAbsent(node.on(side).statefulSet(), set -> logins(record, namespace, side, set));
+                List<PodLogin> logins =
+                        bySet.computeIfAbsent(node.on(side).statefulSet(), set -> logins(record, namespace, side, set));
                 if (!logins.isEmpty()) {
                     pods.put(node.on(side).pod(), logins);
                 }
@@ -91,14 +93,18 @@ record MovePlanner(Observer observer, TakeoverRequest request, TakeoverRecord be
                     .map(cluster -> PodLogins.ofNew(cluster, namespace))
                     .toList();
         }
-        Optional<NodeSet> set = namespace.get(Kind.STATEFUL_SET, statefulSet).flatMap(found -> NodeSet.of(found, namespace));
+        Optional<NodeSet> set =
+                namespace.get(Kind.STATEFUL_SET, statefulSet).flatMap(found -> NodeSet.of(found, namespace));
         if (set.isEmpty()) {
             return List.of();
         }
         // An old pod that starts again gets the password that its owner stores now, which may not be the kept one.
-        return Stream.of(PodLogins.password(record.typedResource(), namespace), set.get().security().password())
+        return Stream.of(
+                        PodLogins.password(record.typedResource(), namespace),
+                        set.get().security().password())
                 .distinct()
-                .map(password -> PodLogins.ofOld(set.get(), password, request.choices().httpTrust()))
+                .map(password ->
+                        PodLogins.ofOld(set.get(), password, request.choices().httpTrust()))
                 .toList();
     }
 }

@@ -40,14 +40,17 @@ record Output(PrintStream out, PrintStream err, Time time) {
     /** Prints a finding once, also if it holds for several StatefulSets. */
     private static List<String> merged(List<String> findings) {
         Map<String, List<String>> alike = new LinkedHashMap<>();
-        findings.stream().distinct().forEach(finding -> alike.computeIfAbsent(SET.matcher(finding).replaceFirst(""), any -> new ArrayList<>()).add(finding));
+        findings.stream().distinct().forEach(finding -> alike.computeIfAbsent(
+                        SET.matcher(finding).replaceFirst(""), any -> new ArrayList<>())
+                .add(finding));
         List<String> merged = new ArrayList<>();
         for (List<String> group : alike.values()) {
             List<String> others = group.stream()
                     .skip(1)
                     .flatMap(finding -> SET.matcher(finding).results().limit(1).map(MatchResult::group))
                     .toList();
-            merged.add(group.getFirst() + (others.isEmpty() ? "" : " The same holds for " + String.join(", ", others) + "."));
+            merged.add(group.getFirst()
+                    + (others.isEmpty() ? "" : " The same holds for " + String.join(", ", others) + "."));
         }
         return merged;
     }

@@ -45,7 +45,8 @@ final class Rights {
         return missing;
     }
 
-    private static void need(Kubernetes kubernetes, Kind<?> kind, String subresource, List<String> missing, String... verbs) {
+    private static void need(
+            Kubernetes kubernetes, Kind<?> kind, String subresource, List<String> missing, String... verbs) {
         List<String> refused = Stream.of(verbs)
                 .filter(verb -> !kubernetes.may(verb, kind, subresource))
                 .toList();

@@ -77,7 +77,8 @@ final class StepLoop {
             if (Duration.between(changed, time.now()).compareTo(request.patience()) > 0) {
                 return output.stop("No progress for " + patience() + " at: " + step.line(), wayOn);
             }
-            if (!(step instanceof Step.Blocked) && (isNews || printed.plus(REMINDER).isBefore(time.now()))) {
+            if (!(step instanceof Step.Blocked)
+                    && (isNews || printed.plus(REMINDER).isBefore(time.now()))) {
                 output.progress(step.line());
                 printed = time.now();
             }
@@ -130,11 +131,14 @@ final class StepLoop {
         Reply<Done> reply =
                 switch (step) {
                     case Step.Write write ->
-                        inKubernetes(() -> observer.kubernetes().of(write.object()).write(write.object()));
+                        inKubernetes(
+                                () -> observer.kubernetes().of(write.object()).write(write.object()));
                     case Step.Reroute write ->
-                        inKubernetes(() -> observer.kubernetes().of(write.object()).write(write.object()));
+                        inKubernetes(
+                                () -> observer.kubernetes().of(write.object()).write(write.object()));
                     case Step.Delete delete ->
-                        inKubernetes(() -> observer.kubernetes().of(delete.object()).delete(delete.object()));
+                        inKubernetes(
+                                () -> observer.kubernetes().of(delete.object()).delete(delete.object()));
                     case Step.RegisterRestart restart ->
                         api.orElseThrow().registerRestart(restart.nodeId(), Leftovers.REASON);
                     case Step.ForgetShutdown shutdown -> api.orElseThrow().forgetShutdown(shutdown.nodeId());
@@ -146,7 +150,9 @@ final class StepLoop {
                     default -> throw new IllegalArgumentException("not a change: " + step.text());
                 };
         return reply instanceof Reply.Failure<Done> failure
-                ? new Step.Wait("Elasticsearch to accept the step \"" + step.text() + "\"", PortForwards.withoutAddress(failure.message()))
+                ? new Step.Wait(
+                        "Elasticsearch to accept the step \"" + step.text() + "\"",
+                        PortForwards.withoutAddress(failure.message()))
                 : step;
     }
 

@@ -122,7 +122,8 @@ public final class Takeover {
                 .sorted()
                 .toList();
         if (request.goal() == Goal.FINISH && chosen.isEmpty()) {
-            return refuse("Namespace " + namespace.name() + " has no takeover" + request.source().map(name -> " of " + name).orElse("")
+            return refuse("Namespace " + namespace.name() + " has no takeover"
+                    + request.source().map(name -> " of " + name).orElse("")
                     + " that --finish could end. Run the takeover first, or check --namespace and --context.");
         }
         if (chosen.size() + fresh.size() != 1) {
@@ -180,7 +181,8 @@ public final class Takeover {
                     request.rollback()
                             ? "All nodes have moved to ElasticCluster " + record.cluster()
                                     + ", so there is no way back."
-                            : "A rollback is almost finished. Run it to its end first:\n  " + request.commands().takeover("--rollback"));
+                            : "A rollback is almost finished. Run it to its end first:\n  "
+                                    + request.commands().takeover("--rollback"));
         }
         if (request.choices().fullStop()
                 && !record.fullStop()

@@ -20,8 +20,9 @@ record TakeoverFinish(Observer observer, Time time, TakeoverRequest request, Out
         implements StepLoop.Planner {
     ExitCode run() throws InterruptedException {
         if (record.phase() != Phase.FINISHED) {
-            return output.refuse(List.of("The takeover of " + record.sourceName() + " is not finished. Run it to its end first:\n  "
-                    + request.commands().takeover()));
+            return output.refuse(
+                    List.of("The takeover of " + record.sourceName() + " is not finished. Run it to its end first:\n  "
+                            + request.commands().takeover()));
         }
         FinishPlan plan = plan(read());
         if (request.mode() == Mode.DRY_RUN) {
@@ -40,14 +41,17 @@ record TakeoverFinish(Observer observer, Time time, TakeoverRequest request, Out
         String again = request.gitOpsRemoved()
                 ? request.commands().takeover("--finish", "--gitops-removed")
                 : request.commands().takeover("--finish");
-        return new StepLoop(observer, time, request, output, record.cluster(), this).run("To continue, run:\n  " + again);
+        return new StepLoop(observer, time, request, output, record.cluster(), this)
+                .run("To continue, run:\n  " + again);
     }
 
     @Override
     public StepLoop.Planned plan() {
         Namespace namespace = read();
         return new StepLoop.Planned(
-                plan(namespace).next(), namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())), Optional.empty());
+                plan(namespace).next(),
+                namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(record.cluster())),
+                Optional.empty());
     }
 
     private Namespace read() {

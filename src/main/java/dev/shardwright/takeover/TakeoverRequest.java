@@ -14,14 +14,21 @@ import java.util.Optional;
  * @param gitOpsRemoved whether the user confirms that no GitOps tool has the old objects any more
  */
 public record TakeoverRequest(
-        Optional<String> source, Mode mode, Goal goal, boolean gitOpsRemoved, Duration patience, Choices choices, CommandLines commands) {
+        Optional<String> source,
+        Mode mode,
+        Goal goal,
+        boolean gitOpsRemoved,
+        Duration patience,
+        Choices choices,
+        CommandLines commands) {
     /** Reads the option --timeout. The result is empty if it is not a time of at least one second. */
     public static Optional<Duration> patience(String text) {
         return Durations.parse(text.matches("[+]?[0-9]+") ? text + "m" : text).filter(time -> time.toSeconds() >= 1);
     }
 
     TakeoverRequest inNamespace(String namespace) {
-        return new TakeoverRequest(source, mode, goal, gitOpsRemoved, patience, choices, commands.inNamespace(namespace));
+        return new TakeoverRequest(
+                source, mode, goal, gitOpsRemoved, patience, choices, commands.inNamespace(namespace));
     }
 
     boolean rollback() {

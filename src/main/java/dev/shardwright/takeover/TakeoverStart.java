@@ -100,7 +100,8 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
         Optional<String> password = request.choices().password(source.front(namespace));
         Map<String, List<PodLogin>> logins = new LinkedHashMap<>();
         for (NodeSet set : source.sets()) {
-            List<PodLogin> login = List.of(PodLogins.ofOld(set, password, request.choices().httpTrust()));
+            List<PodLogin> login =
+                    List.of(PodLogins.ofOld(set, password, request.choices().httpTrust()));
             set.podNames().forEach(pod -> logins.put(pod, login));
         }
         return logins;
@@ -171,8 +172,7 @@ record TakeoverStart(Observer observer, Time time, TakeoverRequest request, Outp
         }
         TakeoverRecord record = preflight.record().orElseThrow();
         ConfigMap stored = record.storedIn(Data.newConfigMap(
-                TakeoverRecord.name(record.cluster()),
-                Map.of(TakeoverRecord.LABEL, record.cluster())));
+                TakeoverRecord.name(record.cluster()), Map.of(TakeoverRecord.LABEL, record.cluster())));
         observer.kubernetes().write(stored);
         output.progress("Record the takeover in " + Metadata.title(stored));
     }

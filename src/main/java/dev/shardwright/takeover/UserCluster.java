@@ -22,9 +22,11 @@ public record UserCluster(Kubeconfig kubeconfig, Optional<String> namespace) {
     public ExitCode run(TakeoverRequest request, PrintStream out, PrintStream err) throws InterruptedException {
         // The operator's way to read JSON drops the field managers, which show whether Argo CD applies an object.
         try (KubernetesClient client = kubeconfig.connect("takeover", new KubernetesSerialization());
-                PortForwards<HttpTakeover> forwards = new PortForwards<>(client, HttpTakeover::new, HttpTakeover::close)) {
+                PortForwards<HttpTakeover> forwards =
+                        new PortForwards<>(client, HttpTakeover::new, HttpTakeover::close)) {
             String name = namespace.orElse(Kubeconfig.defaultNamespace(client));
-            Observer observer = new Observer(new ClientKubernetes(client, name), (pod, login) -> to(forwards, pod, login));
+            Observer observer =
+                    new Observer(new ClientKubernetes(client, name), (pod, login) -> to(forwards, pod, login));
             return new Takeover(observer, Time.REAL, request.inNamespace(name), out, err).run();
         }
     }
@@ -33,7 +35,8 @@ public record UserCluster(Kubeconfig kubeconfig, Optional<String> namespace) {
         try {
             return forwards.to(pod, login);
         } catch (KubernetesClientException e) {
-            throw new KubernetesFailure(e.getCode(), "no port-forward to " + Metadata.title(pod) + ": " + e.getMessage());
+            throw new KubernetesFailure(
+                    e.getCode(), "no port-forward to " + Metadata.title(pod) + ": " + e.getMessage());
         }
     }
 }

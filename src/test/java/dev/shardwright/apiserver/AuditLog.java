@@ -63,7 +63,8 @@ public final class AuditLog {
     public List<String> writesSince(long mark, String userAgent) {
         return events(mark, userAgent)
                 .filter(event -> Call.of(event).isWrite())
-                .map(event -> event.path("verb").asText() + " " + event.path("requestURI").asText())
+                .map(event -> event.path("verb").asText() + " "
+                        + event.path("requestURI").asText())
                 .toList();
     }
 

@@ -120,7 +120,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .isEqualTo(keys));
     }
 
-        @Test
+    @Test
     void secretOfAnotherOperatorsKibanaWithTheSameNameIsTaken() {
         client.resource(new SecretBuilder()
                         .withNewMetadata()

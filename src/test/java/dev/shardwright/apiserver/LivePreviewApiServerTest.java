@@ -226,7 +226,8 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .singleElement()
                 .asString()
                 .contains("SecretMissing", "no Secret keys");
-        assertThat(only(preview(CLUSTER + SECURE + KEYS.formatted(PASSWORD))).problems()).isEmpty();
+        assertThat(only(preview(CLUSTER + SECURE + KEYS.formatted(PASSWORD))).problems())
+                .isEmpty();
         assertThat(only(preview(CLUSTER + SECURE + sealed)))
                 .satisfies(report -> assertThat(report.problems()).isEmpty())
                 .satisfies(report -> assertThat(report.unchecked()).anyMatch(text -> text.contains("SealedSecret")));
@@ -397,7 +398,8 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(previewAsUser(CLUSTER + SETTING + REPOSITORY + KEYS.formatted("another-password")))
                 .hasSize(3)
                 .allMatch(report -> report.change() == Change.UNKNOWN)
-                .allMatch(report -> !report.unchecked().isEmpty() && report.problems().isEmpty());
+                .allMatch(report ->
+                        !report.unchecked().isEmpty() && report.problems().isEmpty());
     }
 
     /** Applies the manifests, and creates the pod of the cluster. */
@@ -426,9 +428,9 @@ class LivePreviewApiServerTest extends OperatorTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Kubectl result = server.kubectl(Stream.concat(
-                        Stream.of(command.split(" ", -1)), Stream.of("-n", namespace, "-f", file.toString()))
-                .toArray(String[]::new));
+        Kubectl result = server.kubectl(
+                Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("-n", namespace, "-f", file.toString()))
+                        .toArray(String[]::new));
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 

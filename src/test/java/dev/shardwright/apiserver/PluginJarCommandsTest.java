@@ -24,7 +24,8 @@ class PluginJarCommandsTest {
     @BeforeEach
     void install() throws IOException {
         Path bin = Files.createDirectory(folder.resolve("bin"));
-        plugin = Files.copy(BuiltPlugin.program(), bin.resolve("kubectl-shardwright"), StandardCopyOption.COPY_ATTRIBUTES);
+        plugin = Files.copy(
+                BuiltPlugin.program(), bin.resolve("kubectl-shardwright"), StandardCopyOption.COPY_ATTRIBUTES);
         jar = Files.createFile(bin.resolve("shardwright.jar")).toRealPath();
         installJava("21.0.2");
     }

@@ -66,20 +66,44 @@ class PreviewVerdictTest {
     @Test
     void quantities() {
         for (String size : List.of(
-                "1", "0", "-1", "+1", "1.5Gi", ".5", "1.", "Gi", "1gi", "1GB", "1G", "1Ki", "1ki", "1K", "1k", "1m", "1n",
-                "1e3", "1E3", "1E", "1Ei", "1e", "1e-3", "1 Gi", " 1", "1,5Gi", "1.5.5", "0x10", "1e3Gi", "")) {
-            create("ElasticCluster", "{version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data],"
-                    + " storage: {size: '" + size + "'}}]}");
+                "1", "0", "-1", "+1", "1.5Gi", ".5", "1.", "Gi", "1gi", "1GB", "1G", "1Ki", "1ki", "1K", "1k", "1m",
+                "1n", "1e3", "1E3", "1E", "1Ei", "1e", "1e-3", "1 Gi", " 1", "1,5Gi", "1.5.5", "0x10", "1e3Gi", "")) {
+            create(
+                    "ElasticCluster",
+                    "{version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data]," + " storage: {size: '"
+                            + size + "'}}]}");
         }
     }
 
     @Test
     void urls() {
         for (String url : List.of(
-                "https://es", "HTTP://es:9200/", "es:9200", "//es", "/es", "es", "https://", "https:es", "https://es:x",
-                "https://es_1", "https://e s", "https://es/a b", "https://es/%zz", "https://es/%20", "https://es?",
-                "https://es?a", "https://es?a=1", "https://es#a", "https://es/#a", "https://[::1]:9200", "https://[::1",
-                "https://a:b@es", "ftp://es", "https://\u00e9s", "https://es:", "https://es\\a")) {
+                "https://es",
+                "HTTP://es:9200/",
+                "es:9200",
+                "//es",
+                "/es",
+                "es",
+                "https://",
+                "https:es",
+                "https://es:x",
+                "https://es_1",
+                "https://e s",
+                "https://es/a b",
+                "https://es/%zz",
+                "https://es/%20",
+                "https://es?",
+                "https://es?a",
+                "https://es?a=1",
+                "https://es#a",
+                "https://es/#a",
+                "https://[::1]:9200",
+                "https://[::1",
+                "https://a:b@es",
+                "ftp://es",
+                "https://\u00e9s",
+                "https://es:",
+                "https://es\\a")) {
             create("Kibana", "{external: {url: '" + url + "'}}");
             create("Kibana", "{clusterRef: {name: a}, publicBaseUrl: '" + url + "'}");
             create("ElasticUser", "{clusterRef: {name: a}, roles: [a], url: '" + url + "'}");
@@ -89,10 +113,21 @@ class PreviewVerdictTest {
     @Test
     void rangesOfAddressesAndDurations() {
         for (String range : List.of(
-                "10.0.0.0/8", "10.0.0.0", "10.0.0.0/33", "10.0.0/8", "010.0.0.0/8", "256.0.0.0/8", "::/0", "fd00::/129",
-                "a/8", "10.0.0.0/8/8", " 10.0.0.0/8")) {
-            create("Kibana", "{clusterRef: {name: a}, http: {service: {type: LoadBalancer,"
-                    + " loadBalancerSourceRanges: ['" + range + "']}}}");
+                "10.0.0.0/8",
+                "10.0.0.0",
+                "10.0.0.0/33",
+                "10.0.0/8",
+                "010.0.0.0/8",
+                "256.0.0.0/8",
+                "::/0",
+                "fd00::/129",
+                "a/8",
+                "10.0.0.0/8/8",
+                " 10.0.0.0/8")) {
+            create(
+                    "Kibana",
+                    "{clusterRef: {name: a}, http: {service: {type: LoadBalancer," + " loadBalancerSourceRanges: ['"
+                            + range + "']}}}");
         }
         for (String every : List.of("15m", "14m59s", "900s", "1h30m", "0h", "1d", "")) {
             create("ElasticUser", "{clusterRef: {name: a}, roles: [a], rotateEvery: '" + every + "'}");
@@ -115,7 +150,9 @@ class PreviewVerdictTest {
 
     private boolean create(ObjectNode resource) {
         RawResources.Answer answer = raw.create(
-                        resource.get("kind").asText(), resource.at("/metadata/name").asText(), resource.get("spec"))
+                        resource.get("kind").asText(),
+                        resource.at("/metadata/name").asText(),
+                        resource.get("spec"))
                 .join();
         List<Violation> found = CrdCheck.of(resource);
         compare(resource, answer, found);
@@ -131,7 +168,8 @@ class PreviewVerdictTest {
         OldFiles old = OldFiles.of(List.of(Manifest.of(before, namespace)), namespace, Instant.now());
         Preview preview =
                 new Preview(true, Previewer.reports(List.of(Manifest.of(after, namespace)), old, true), List.of());
-        assertThat(Format.json.write(preview)).contains(after.at("/metadata/name").asText());
+        assertThat(Format.json.write(preview))
+                .contains(after.at("/metadata/name").asText());
     }
 
     private void compare(ObjectNode resource, RawResources.Answer answer, List<Violation> found) {

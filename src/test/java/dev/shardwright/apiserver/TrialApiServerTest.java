@@ -65,7 +65,8 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void trialPodIsSmallAndUnselectedAndItsSuccessReleasesTheTemplate() {
-        apply("{apiVersion: v1, kind: Service, metadata: {name: own}, spec: {selector: {app: search}, ports: [{port: 9200}]}}");
+        apply(
+                "{apiVersion: v1, kind: Service, metadata: {name: own}, spec: {selector: {app: search}, ports: [{port: 9200}]}}");
         apply("""
                 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: own},
                  spec: {maxUnavailable: 1, selector: {matchExpressions: [{key: tier, operator: Exists}]}}}""");
@@ -73,8 +74,7 @@ class TrialApiServerTest extends OperatorTest {
         update("es", spec("8Gi", "podTemplate: {metadata: {labels: {app: search, tier: hot, team: shop}}}"));
 
         Pod trial = awaitTrialPod();
-        assertThat(trial.getMetadata().getLabels())
-                .containsOnlyKeys("team", Labels.MANAGED_BY, Labels.TRIAL_OF);
+        assertThat(trial.getMetadata().getLabels()).containsOnlyKeys("team", Labels.MANAGED_BY, Labels.TRIAL_OF);
         assertThat(trial.getSpec().getVolumes()).noneMatch(volume -> volume.getPersistentVolumeClaim() != null);
         assertThat(trial.getSpec().getContainers().getFirst().getResources().getRequests())
                 .containsEntry("memory", new Quantity("1280Mi"));
@@ -106,7 +106,8 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void limitRangeThatOnlyTheNodeExceedsFailsTheTrialUntilItIsRaised() {
-        apply("{apiVersion: v1, kind: LimitRange, metadata: {name: most}, spec: {limits: [{type: Container, max: {memory: 6Gi}}]}}");
+        apply(
+                "{apiVersion: v1, kind: LimitRange, metadata: {name: most}, spec: {limits: [{type: Container, max: {memory: 6Gi}}]}}");
         awaitRefusalOfPod("7Gi", "maximum memory usage");
 
         update("es", spec("8Gi", ""));
@@ -144,7 +145,11 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void changeGoesOnUnderTheRoleOfAnEarlierRelease() {
-        Role role = client.rbac().roles().inNamespace(namespace).withName(SERVICE_ACCOUNT).get();
+        Role role = client.rbac()
+                .roles()
+                .inNamespace(namespace)
+                .withName(SERVICE_ACCOUNT)
+                .get();
         role.getRules().stream()
                 .filter(rule -> rule.getResources().contains("pods"))
                 .forEach(rule -> rule.getVerbs().remove("create"));
@@ -160,7 +165,9 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void volumeForOnePodSkipsTheTrialAndAMissingOneFailsIt() {
-        update("es", spec("4Gi", "podTemplate: {spec: {volumes: [{name: own, persistentVolumeClaim: {claimName: own}}]}}"));
+        update(
+                "es",
+                spec("4Gi", "podTemplate: {spec: {volumes: [{name: own, persistentVolumeClaim: {claimName: own}}]}}"));
         awaitFailure("persistentvolumeclaim \"own\" not found");
 
         keepClaim("own", Map.of());

@@ -5,11 +5,11 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
 import dev.shardwright.api.UpdateBuilder;
-import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
@@ -91,7 +91,8 @@ public final class Fixtures {
                 .withUid(UID)
                 .withGeneration(1L)
                 .build());
-        cluster.setSpec(SPECS.computeIfAbsent(spec, yaml -> withoutTrials(Serialization.unmarshal(yaml, ElasticClusterSpec.class))));
+        cluster.setSpec(SPECS.computeIfAbsent(
+                spec, yaml -> withoutTrials(Serialization.unmarshal(yaml, ElasticClusterSpec.class))));
         return cluster;
     }
 
@@ -101,7 +102,9 @@ public final class Fixtures {
         return update.trial() != null
                 ? spec
                 : ElasticClusterSpecBuilder.builder(spec)
-                        .update(UpdateBuilder.builder(update).trial(TrialPolicy.Never).build())
+                        .update(UpdateBuilder.builder(update)
+                                .trial(TrialPolicy.Never)
+                                .build())
                         .build();
     }
 

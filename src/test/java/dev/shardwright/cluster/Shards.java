@@ -39,7 +39,14 @@ public final class Shards {
                     place.startsWith("<") ? Optional.of(place.substring(1)) : Optional.empty(),
                     place.startsWith("!") ? Optional.of(Fixtures.NOW.minusSeconds(60)) : Optional.empty());
             return new ShardCopy(
-                    index, shard, primary, State.UNASSIGNED, Optional.empty(), Optional.empty(), Optional.empty(), history);
+                    index,
+                    shard,
+                    primary,
+                    State.UNASSIGNED,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    history);
         }
         if (place.startsWith("~")) {
             Optional<String> node = Optional.of(place.substring(1));

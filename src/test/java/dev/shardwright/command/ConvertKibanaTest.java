@@ -74,8 +74,7 @@ class ConvertKibanaTest {
         CommandRun run = ConvertCommandTest.piped(CHART);
 
         JsonNode kibana = Documents.parse(run.output()).list().getLast();
-        assertThat(kibana.get("spec"))
-                .isEqualTo(Documents.parse("""
+        assertThat(kibana.get("spec")).isEqualTo(Documents.parse("""
                         version: 8.19.0
                         replicas: 2
                         clusterRef: {name: shop}
@@ -99,14 +98,16 @@ class ConvertKibanaTest {
         CommandRun run = ConvertCommandTest.piped(CHART.replace("kibana:8.19.0", "kibana:latest"));
 
         assertThat(run.output()).contains("kind: ElasticCluster").doesNotContain("kind: Kibana");
-        assertThat(run.errors()).contains("this Kibana is left out", "does not name the version").hasLineCount(2);
+        assertThat(run.errors())
+                .contains("this Kibana is left out", "does not name the version")
+                .hasLineCount(2);
     }
 
     @Test
     void settingWithAFileThatOnlyEckMountsIsLeftOut() {
         String path = "/usr/share/kibana/config/elasticsearch-certs/ca.crt";
-        CommandRun run = ConvertCommandTest.piped(
-                ECK.formatted("", ", config: {monitoring.ui.elasticsearch.ssl.certificateAuthorities: [" + path + "]}"));
+        CommandRun run = ConvertCommandTest.piped(ECK.formatted(
+                "", ", config: {monitoring.ui.elasticsearch.ssl.certificateAuthorities: [" + path + "]}"));
 
         assertThat(run.errors()).contains("only ECK mounts this file");
         assertThat(run.output()).doesNotContain(path);
@@ -131,7 +132,11 @@ class ConvertKibanaTest {
                 metadata: {name: mine}
                 data: {xpack.reporting.encryptionKey: YQ==, xpack.actions.a: YQ==}
                 """);
-        String command = run.errors().lines().filter(line -> line.contains("create secret")).findFirst().orElseThrow();
+        String command = run.errors()
+                .lines()
+                .filter(line -> line.contains("create secret"))
+                .findFirst()
+                .orElseThrow();
         Path script = Files.writeString(folder.resolve("save.sh"), """
                 kubectl() {
                   case "$*" in
@@ -150,7 +155,9 @@ class ConvertKibanaTest {
                 }
                 """ + command.substring(command.indexOf("kubectl")));
 
-        Process shell = new ProcessBuilder("sh", script.toString()).redirectErrorStream(true).start();
+        Process shell = new ProcessBuilder("sh", script.toString())
+                .redirectErrorStream(true)
+                .start();
 
         assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
                 .endsWith(

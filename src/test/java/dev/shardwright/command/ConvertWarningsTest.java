@@ -131,8 +131,8 @@ class ConvertWarningsTest {
 
     @Test
     void bitnamisImageIgnoresItsVariablesIfTheMainFileIsMounted() {
-        CommandRun run = convert(
-                BITNAMI.formatted("elasticsearch.yml", "{cluster.name: prod, xpack.security.enabled: false}"));
+        CommandRun run =
+                convert(BITNAMI.formatted("elasticsearch.yml", "{cluster.name: prod, xpack.security.enabled: false}"));
 
         assertThat(run.output()).contains("clusterName: prod", "roles: [master, data, ingest, ml");
         assertThat(run.errors()).contains("security is off");

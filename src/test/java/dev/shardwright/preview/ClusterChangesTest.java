@@ -75,7 +75,10 @@ class ClusterChangesTest {
         ResourceReport report = report(scene);
 
         assertThat(report.blocked()).isEmpty();
-        assertThat(report.pools().getFirst().causes()).singleElement().asString().matches("drains .*B; the others will be 7[01] % full");
+        assertThat(report.pools().getFirst().causes())
+                .singleElement()
+                .asString()
+                .matches("drains .*B; the others will be 7[01] % full");
     }
 
     @Test
@@ -104,7 +107,8 @@ class ClusterChangesTest {
                 .attribute("es-data-2", "box", "hot"));
 
         assertThat(report(scene).blocked()).singleElement().asString().contains("NoRoomForShards");
-        assertThat(report(scene.wantsWith("config: {node.attr.box: hot}")).blocked()).isEmpty();
+        assertThat(report(scene.wantsWith("config: {node.attr.box: hot}")).blocked())
+                .isEmpty();
     }
 
     @Test
@@ -125,7 +129,11 @@ class ClusterChangesTest {
 
     @Test
     void anUpgradeWithoutItsCheckIsNotChecked() {
-        ResourceReport report = report(running().version("8.19.21", "9.5.3").world(world -> world.upgrade(Optional.empty())).behind("master").behind("data"));
+        ResourceReport report = report(running()
+                .version("8.19.21", "9.5.3")
+                .world(world -> world.upgrade(Optional.empty()))
+                .behind("master")
+                .behind("data"));
 
         assertThat(report.problems()).isEmpty();
         assertThat(report.unchecked()).anyMatch(text -> text.contains("can run Elasticsearch 9.5.3"));

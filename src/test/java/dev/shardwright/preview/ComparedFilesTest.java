@@ -121,7 +121,8 @@ class ComparedFilesTest {
 
     @Test
     void eachPoolHasItsActionAndItsField() {
-        assertThat(compare(folder, CLUSTER, HEAP.replace("replicas: 5", "replicas: 4")).output())
+        assertThat(compare(folder, CLUSTER, HEAP.replace("replicas: 5", "replicas: 4"))
+                        .output())
                 .startsWith("""
                         search: 4 of 8 nodes restart, 1 is removed
                           data   restart 4   spec.nodePools[data].heap: 4Gi -> 8Gi
@@ -135,7 +136,8 @@ class ComparedFilesTest {
         assertThat(compare(folder, CLUSTER, cluster("typo: 1")).output())
                 .startsWith("search: invalid\n")
                 .doesNotContain("remove");
-        assertThat(compare(folder, CLUSTER, CLUSTER.replace("ElasticCluster", "ElasticClustr")).output())
+        assertThat(compare(folder, CLUSTER, CLUSTER.replace("ElasticCluster", "ElasticClustr"))
+                        .output())
                 .doesNotContain("remove");
     }
 

@@ -39,13 +39,15 @@ class ManifestMistakesTest {
                 arguments(CLUSTER.replace("name: data", "name: master"), "master is in the list twice"),
                 arguments(CLUSTER.replace("4Gi", "32Gi"), "heap (32Gi) must be below resources.limits.memory (16Gi)"),
                 arguments(CLUSTER.replace("ElasticCluster", "Elasticcluster"), "Did you mean ElasticCluster?"),
-                arguments(CLUSTER.replace("shardwright.dev", "shardwrigth.dev"), "apiVersion: must be shardwright.dev/"),
+                arguments(
+                        CLUSTER.replace("shardwright.dev", "shardwrigth.dev"), "apiVersion: must be shardwright.dev/"),
                 arguments(CLUSTER.replace("apiVersion", "apiversion"), "Did you mean apiVersion?"),
                 arguments(CLUSTER + "---\n" + CLUSTER, "the files have this resource twice"),
                 arguments(
                         cluster("config:", "  a: b", "  node.roles: [data]"),
                         "spec.config: node.roles is set by the operator"),
-                arguments(CLUSTER + "      podTemplate: {spec: {nodeSelecter: {a: b}}}\n", "Did you mean nodeSelector?"),
+                arguments(
+                        CLUSTER + "      podTemplate: {spec: {nodeSelecter: {a: b}}}\n", "Did you mean nodeSelector?"),
                 arguments(cluster("image: registry.example/elasticsearch:8.19.1"), "spec.image"),
                 arguments(cluster("http: {tls: {subjectAltNames: [not a name]}}"), "neither a host name"),
                 arguments(
@@ -88,7 +90,8 @@ class ManifestMistakesTest {
                         "spec.rename.pattern is not a valid regular expression"),
                 arguments(
                         REPOSITORY
-                                + resource("Restore", "r", "snapshot: s, repositoryRef: {name: r}, clusterRef: {name: b}"),
+                                + resource(
+                                        "Restore", "r", "snapshot: s, repositoryRef: {name: r}, clusterRef: {name: b}"),
                         "belongs to cluster search and not to b"),
                 arguments(
                         resource(
@@ -165,7 +168,8 @@ class ManifestMistakesTest {
 
     @Test
     void aMisspelledReferenceIsAWarning() {
-        assertThat(check(CLUSTER + resource("Kibana", "k", "clusterRef: {name: serach}")).output())
+        assertThat(check(CLUSTER + resource("Kibana", "k", "clusterRef: {name: serach}"))
+                        .output())
                 .contains("spec.clusterRef: ElasticCluster serach was not found. Did you mean search?");
     }
 

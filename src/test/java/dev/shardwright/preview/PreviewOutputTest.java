@@ -24,7 +24,8 @@ class PreviewOutputTest {
     /** In YAML, with a line break, an escape character and a change of the direction. */
     private static final String MARKUP = "\"::x @team | `a` ``b <img src=x> [l](http://x)\\n# h \\e[31m \\u202e\"";
 
-    private static final String WITH_MARKUP = cluster(MARKUP.replace("\\u202e", "") + ": 1").replace("name: search", "name: " + MARKUP);
+    private static final String WITH_MARKUP =
+            cluster(MARKUP.replace("\\u202e", "") + ": 1").replace("name: search", "name: " + MARKUP);
 
     @TempDir
     Path folder;
@@ -75,7 +76,8 @@ class PreviewOutputTest {
 
     @Test
     void jsonNamesEachNode() throws IOException {
-        CommandRun run = compare(folder, CLUSTER, CLUSTER.replace("replicas: 5", "replicas: 4"), "-o", "json", "-n", "a");
+        CommandRun run =
+                compare(folder, CLUSTER, CLUSTER.replace("replicas: 5", "replicas: 4"), "-o", "json", "-n", "a");
 
         ObjectMapper json = new ObjectMapper();
         JsonNode preview = json.readTree(run.output());
@@ -105,8 +107,10 @@ class PreviewOutputTest {
         String file = Files.writeString(folder.resolve("search.yaml"), CLUSTER).toString();
         Path old = folder.resolve("old");
 
-        assertThat(CommandRun.of("preview", file, "--against", old.toString()).exitCode()).isEqualTo(2);
+        assertThat(CommandRun.of("preview", file, "--against", old.toString()).exitCode())
+                .isEqualTo(2);
         Files.createDirectory(old);
-        assertThat(CommandRun.of("preview", file, "--against", old.toString()).output()).startsWith("search: new");
+        assertThat(CommandRun.of("preview", file, "--against", old.toString()).output())
+                .startsWith("search: new");
     }
 }

@@ -38,7 +38,12 @@ final class IncidentStory {
 
     private IncidentStory(long seed, ReconciliationFactory factory, boolean traced) {
         random = new SeededRandom(seed ^ 0x1c1d);
-        world = new World(random.split(), Specs.withTrialsForMost(seed, Specs.varied(random)), random.percent(60), factory, traced);
+        world = new World(
+                random.split(),
+                Specs.withTrialsForMost(seed, Specs.varied(random)),
+                random.percent(60),
+                factory,
+                traced);
         loop = new EventLoop(world);
         injector = new FaultInjector(world);
     }

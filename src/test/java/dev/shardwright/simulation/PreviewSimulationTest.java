@@ -22,7 +22,8 @@ class PreviewSimulationTest {
     private static final int FEW = 12;
 
     @Test
-    @DisplayName("the nodes that a preview names are those that then restart, appear or go, and it knows what blocks them")
+    @DisplayName(
+            "the nodes that a preview names are those that then restart, appear or go, and it knows what blocks them")
     void previewsComeTrue() {
         long first = Long.getLong("preview.seed", 1);
         int usual = Stories.ALL ? MANY : FEW;

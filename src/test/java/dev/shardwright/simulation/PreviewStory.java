@@ -95,7 +95,11 @@ final class PreviewStory {
                 .trial(random.percent(20) ? TrialPolicy.Auto : TrialPolicy.Never)
                 .build();
         this.world = new World(
-                random.split(), ElasticClusterSpecBuilder.builder(first).update(update).build(), random.percent(60), ReconciliationFactory.REAL, traced);
+                random.split(),
+                ElasticClusterSpecBuilder.builder(first).update(update).build(),
+                random.percent(60),
+                ReconciliationFactory.REAL,
+                traced);
         this.loop = new EventLoop(world);
         this.seen = seen;
         world.store().watch((kind, object, gone) -> {
@@ -132,7 +136,8 @@ final class PreviewStory {
         world.disturb(User.MAX_SHARD_FACTS_AGE);
         world.elasticsearch()
                 .routing()
-                .create(new Index(name, random.between(1, 2), random.between(0, 2), false, 7_172_999, 5_000_000, Map.of()));
+                .create(new Index(
+                        name, random.between(1, 2), random.between(0, 2), false, 7_172_999, 5_000_000, Map.of()));
     }
 
     /** Applies an edit without a preview. The operator then waits, so that it takes no step for the earlier spec. */
@@ -154,7 +159,7 @@ final class PreviewStory {
         if (!isSettled) {
             world.operator().start();
         }
-        
+
         if (!preview.problems().isEmpty() || next.paused()) {
             seen.accept(next.paused() ? Case.PAUSED : Case.INVALID);
             loop.advance(UNAPPLIED);
@@ -167,7 +172,11 @@ final class PreviewStory {
         }
         boolean finished = finishes();
         if (preview.unchecked().isEmpty()) {
-            require(preview.blocked().isEmpty() == finished, "it is blocked exactly if it does not finish", preview, finished ? "finished" : Convergence.differences(world));
+            require(
+                    preview.blocked().isEmpty() == finished,
+                    "it is blocked exactly if it does not finish",
+                    preview,
+                    finished ? "finished" : Convergence.differences(world));
         }
         if (!finished) {
             seen.accept(Case.BLOCKED);
@@ -183,12 +192,15 @@ final class PreviewStory {
     }
 
     private ElasticClusterSpec next(ElasticClusterSpec old, boolean isSettled) {
-        ElasticClusterSpec next =
-                edited(ElasticClusterSpecBuilder.builder(old).paused(false).hibernate(false).build());
+        ElasticClusterSpec next = edited(ElasticClusterSpecBuilder.builder(old)
+                .paused(false)
+                .hibernate(false)
+                .build());
         if (!isSettled || old.paused() || old.hibernate() || !random.percent(15)) {
             return next;
         }
-        return random.pick(List.of(Edit.PAUSE, Edit.HIBERNATE, Edit.FORBIDDEN_VERSION)).of(next, random);
+        return random.pick(List.of(Edit.PAUSE, Edit.HIBERNATE, Edit.FORBIDDEN_VERSION))
+                .of(next, random);
     }
 
     /** One to three changes at once. */
@@ -196,9 +208,15 @@ final class PreviewStory {
         ElasticClusterSpec next = spec;
         for (int i = random.pick(List.of(1, 1, 1, 2, 3)); i > 0; i--) {
             ElasticClusterSpec candidate = random.pick(VALID).of(next, random);
-            boolean hasUniqueNames = candidate.nodePools().stream().map(NodePool::name).distinct().count()
+            boolean hasUniqueNames = candidate.nodePools().stream()
+                            .map(NodePool::name)
+                            .distinct()
+                            .count()
                     == candidate.nodePools().size();
-            if (hasUniqueNames && candidate.totalReplicas() <= mostNodes && reusesNoName(next, candidate) && !upgradesMixedMasters(candidate)) {
+            if (hasUniqueNames
+                    && candidate.totalReplicas() <= mostNodes
+                    && reusesNoName(next, candidate)
+                    && !upgradesMixedMasters(candidate)) {
                 next = candidate;
             }
         }
@@ -209,7 +227,8 @@ final class PreviewStory {
     private boolean reusesNoName(ElasticClusterSpec spec, ElasticClusterSpec candidate) {
         return world.store().list(PersistentVolumeClaim.class).stream()
                 .map(Labels::pool)
-                .noneMatch(pool -> spec.pool(pool).isEmpty() && candidate.pool(pool).isPresent());
+                .noneMatch(pool ->
+                        spec.pool(pool).isEmpty() && candidate.pool(pool).isPresent());
     }
 
     /**
@@ -224,7 +243,8 @@ final class PreviewStory {
         Stream<Boolean> wanted =
                 spec.nodePools().stream().filter(NodePool::isMasterEligible).map(NodePool::holdsShards);
         return Stream.concat(running, wanted).distinct().count() > 1
-                && pods.stream().anyMatch(pod -> !Observation.versionOf(pod.getMetadata()).equals(spec.version()));
+                && pods.stream().anyMatch(pod -> !Observation.versionOf(pod.getMetadata())
+                        .equals(spec.version()));
     }
 
     /** Whether the cluster gets the spec without the help of its user. */
@@ -266,23 +286,29 @@ final class PreviewStory {
     private static Map<String, Action> named(ResourceReport preview, Map<String, Pod> before) {
         Map<String, Action> named = new TreeMap<>();
         preview.pools().forEach(pool -> pool.nodes().forEach(node -> named.put(node, pool.action())));
-        named.entrySet().removeIf(node -> before.containsKey(node.getKey())
-                ? before.get(node.getKey()).isMarkedForDeletion()
-                : node.getValue() == Action.REMOVE);
+        named.entrySet()
+                .removeIf(node -> before.containsKey(node.getKey())
+                        ? before.get(node.getKey()).isMarkedForDeletion()
+                        : node.getValue() == Action.REMOVE);
         return named;
     }
 
     private Map<String, Action> changes(Map<String, Pod> before) {
         Map<String, Pod> after = pods();
         Map<String, Action> changes = new TreeMap<>();
-        after.keySet().stream().filter(node -> !before.containsKey(node)).forEach(node -> changes.put(node, Action.ADD));
+        after.keySet().stream()
+                .filter(node -> !before.containsKey(node))
+                .forEach(node -> changes.put(node, Action.ADD));
         before.forEach((node, pod) -> {
             if (pod.isMarkedForDeletion()) {
                 return;
             }
             if (!after.containsKey(node)) {
                 changes.put(node, spec().hibernate() ? Action.STOP : Action.REMOVE);
-            } else if (!after.get(node).getMetadata().getUid().equals(pod.getMetadata().getUid())) {
+            } else if (!after.get(node)
+                    .getMetadata()
+                    .getUid()
+                    .equals(pod.getMetadata().getUid())) {
                 changes.put(node, Action.RESTART);
             }
         });
@@ -292,7 +318,9 @@ final class PreviewStory {
     /** A trial pod is no node: its name has no number. */
     private Map<String, Pod> pods() {
         return world.store().list(Pod.class).stream()
-                .filter(pod -> pod.getMetadata().getName().matches(Names.statefulSet(SimResource.NAME, Labels.pool(pod)) + "-\\d+"))
+                .filter(pod -> pod.getMetadata()
+                        .getName()
+                        .matches(Names.statefulSet(SimResource.NAME, Labels.pool(pod)) + "-\\d+"))
                 .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), pod -> pod));
     }
 

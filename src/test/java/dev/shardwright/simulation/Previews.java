@@ -46,7 +46,10 @@ final class Previews {
     }
 
     static ResourceReport ofFiles(World world, ElasticClusterSpec old, ElasticClusterSpec spec) {
-        return OldFiles.of(List.of(manifest(old)), SimResource.NAMESPACE, world.clock().instant())
+        return OldFiles.of(
+                        List.of(manifest(old)),
+                        SimResource.NAMESPACE,
+                        world.clock().instant())
                 .compare(List.of(manifest(spec)))
                 .getFirst();
     }

@@ -82,10 +82,12 @@ class TrialStoriesTest {
     void eachPoolGetsOneTrialAndARevertGetsNone() {
         story(d -> {
             d.apply(spec(POOLS, SETTING));
-            d.await("both trials at once", world -> world.store().list(Pod.class).stream()
-                            .filter(TrialPod::is)
-                            .count()
-                    == 2);
+            d.await(
+                    "both trials at once",
+                    world -> world.store().list(Pod.class).stream()
+                                    .filter(TrialPod::is)
+                                    .count()
+                            == 2);
             d.settle();
             d.apply(spec(POOLS));
             d.advance(MINUTE);
@@ -133,7 +135,8 @@ class TrialStoriesTest {
             String nowhere = "size: 1Gi}, podTemplate: {spec: {nodeSelector: {disk: none}}}";
             d.apply(spec(POOLS).replace("[data], storage: {size: 1Gi}", "[data], storage: {" + nowhere));
 
-            d.await("a node that waits for a host", world -> world.member("es-data-1").isEmpty());
+            d.await("a node that waits for a host", world -> world.member("es-data-1")
+                    .isEmpty());
 
             assertThat(d.world().resource().live().getStatus().trials())
                     .singleElement()

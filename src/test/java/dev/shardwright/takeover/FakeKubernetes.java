@@ -57,7 +57,8 @@ final class FakeKubernetes implements Kubernetes {
         }
         return Optional.of(namespaces.values().stream()
                 .flatMap(api -> api.all(kind).stream()
-                        .map(object -> object.with(json -> json.withObject("/metadata").put("namespace", api.namespace))))
+                        .map(object ->
+                                object.with(json -> json.withObject("/metadata").put("namespace", api.namespace))))
                 .map(object -> kind.read(object.json()))
                 .toList());
     }

@@ -85,7 +85,8 @@ class FinishTest {
         int writes = world.writes;
         assertThat(world.run(Mode.DRY_RUN, Goal.FINISH)).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.writes).isEqualTo(writes);
-        List<String> announced = world.output().lines()
+        List<String> announced = world.output()
+                .lines()
                 .filter(line -> line.startsWith("- "))
                 .map(line -> line.replaceFirst("- (Delete )?", ""))
                 .toList();
@@ -103,14 +104,16 @@ class FinishTest {
         assertThat(world.api.all(Kind.ECK)).isEmpty();
         assertThat(world.api.all(Kind.BUDGET)).isEmpty();
         assertThat(world.api.all(Kind.STATEFUL_SET)).allMatch(FakeNodes::isNew);
-        assertThat(world.api.all(Kind.CLAIM)).allMatch(claim -> claim.text("/status/phase").equals("Bound"));
+        assertThat(world.api.all(Kind.CLAIM))
+                .allMatch(claim -> claim.text("/status/phase").equals("Bound"));
         assertThat(gone.stream().filter(title -> title.contains("sh.helm")).map(title -> title.split("[.]", -1)[4]))
-                .containsExactlyInAnyOrderElementsOf(switch (fixture) {
-                    case ECK -> List.of();
-                    case ELASTIC_CHART -> List.of("logs");
-                    case TWO_RELEASES -> List.of("logs", "logs-data");
-                    case BITNAMI -> List.of("wiki");
-                });
+                .containsExactlyInAnyOrderElementsOf(
+                        switch (fixture) {
+                            case ECK -> List.of();
+                            case ELASTIC_CHART -> List.of("logs");
+                            case TWO_RELEASES -> List.of("logs", "logs-data");
+                            case BITNAMI -> List.of("wiki");
+                        });
         assertThat(world.endpoints()).isNotEmpty();
         writes = world.writes;
         assertThat(finish(world)).isEqualTo(ExitCode.DONE);
@@ -121,39 +124,100 @@ class FinishTest {
     static Stream<Case> uses() {
         Kind<?> beat = Kind.find(BEAT, "Beat").orElseThrow();
         return Stream.of(
-                new Case(Fixture.ECK, "Secret " + PUBLIC + " would be deleted, but it is named by Deployment app",
-                        world -> addWorkload(world, Kind.DEPLOYMENT, "{volumes: [{secret: {secretName: " + PUBLIC + "}}]}")),
-                new Case(Fixture.ECK, "shop-es-internal-users would be deleted, but it is named by DaemonSet app",
-                        world -> addWorkload(world, Kind.DAEMON_SET, "{initContainers: [{envFrom: [{secretRef: {name: shop-es-internal-users}}]}]}")),
-                new Case(Fixture.ECK, "ConfigMap shop-es-unicast-hosts would be deleted, but it is named by Job app",
-                        world -> addWorkload(world, Kind.JOB, "{volumes: [{projected: {sources: [{configMap: {name: shop-es-unicast-hosts}}]}}]}")),
-                new Case(Fixture.ECK, "named by Ingress front",
-                        world -> add(world, Kind.INGRESS, "front", "spec: {tls: [{secretName: shop-es-http-certs-internal}]}")),
-                new Case(Fixture.ECK, "named by ElasticCluster shop",
-                        world -> world.api.edit(Kind.CLUSTER, "shop", json -> json.withObject("/spec/http/tls").put("secretName", "shop-es-http-certs-internal"))),
-                new Case(Fixture.ECK, "named by Kibana ours",
-                        world -> add(world, Kind.KIBANA, "ours", "spec: {external: {caSecretName: shop-es-http-certs-internal}}")),
-                new Case(Fixture.ECK, "Beat logs refers to Elasticsearch shop",
+                new Case(
+                        Fixture.ECK,
+                        "Secret " + PUBLIC + " would be deleted, but it is named by Deployment app",
+                        world -> addWorkload(
+                                world, Kind.DEPLOYMENT, "{volumes: [{secret: {secretName: " + PUBLIC + "}}]}")),
+                new Case(
+                        Fixture.ECK,
+                        "shop-es-internal-users would be deleted, but it is named by DaemonSet app",
+                        world -> addWorkload(
+                                world,
+                                Kind.DAEMON_SET,
+                                "{initContainers: [{envFrom: [{secretRef: {name: shop-es-internal-users}}]}]}")),
+                new Case(
+                        Fixture.ECK,
+                        "ConfigMap shop-es-unicast-hosts would be deleted, but it is named by Job app",
+                        world -> addWorkload(
+                                world,
+                                Kind.JOB,
+                                "{volumes: [{projected: {sources: [{configMap: {name: shop-es-unicast-hosts}}]}}]}")),
+                new Case(
+                        Fixture.ECK,
+                        "named by Ingress front",
+                        world -> add(
+                                world,
+                                Kind.INGRESS,
+                                "front",
+                                "spec: {tls: [{secretName: shop-es-http-certs-internal}]}")),
+                new Case(
+                        Fixture.ECK,
+                        "named by ElasticCluster shop",
+                        world -> world.api.edit(Kind.CLUSTER, "shop", json -> json.withObject("/spec/http/tls")
+                                .put("secretName", "shop-es-http-certs-internal"))),
+                new Case(
+                        Fixture.ECK,
+                        "named by Kibana ours",
+                        world -> add(
+                                world,
+                                Kind.KIBANA,
+                                "ours",
+                                "spec: {external: {caSecretName: shop-es-http-certs-internal}}")),
+                new Case(
+                        Fixture.ECK,
+                        "Beat logs refers to Elasticsearch shop",
                         world -> add(world, beat, "logs", "spec: {elasticsearchRef: {name: shop}}")),
-                new Case(Fixture.ECK, "Elasticsearch watched refers to Elasticsearch shop",
-                        world -> add(world, Kind.ECK, "watched", "spec: {monitoring: {logs: {elasticsearchRefs: [{name: shop, namespace: search}]}}}")),
-                new Case(Fixture.ECK, "resource fleet in namespace agents refers to",
-                        world -> world.api.put(StoredObject.of(Kind.SECRET, "agents-fleet-user", Map.of(
-                                "common.k8s.elastic.co/type", "user",
-                                Source.ECK_CLUSTER, "shop",
-                                "agentassociation.k8s.elastic.co/name", "fleet",
-                                "agentassociation.k8s.elastic.co/namespace", "agents")))),
-                new Case(Fixture.ECK, "PersistentVolumeClaim backups would be deleted, but it is bound",
-                        world -> {
-                            ownedByEck(world, add(world, Kind.CLAIM, "backups", "spec: {}"));
-                            world.settle();
-                        }),
-                new Case(Fixture.ECK, "Service later would be deleted, but it selects pods that stay",
-                        world -> ownedByEck(world, add(world, Kind.SERVICE, "later", "spec: {selector: {shardwright.dev/cluster: shop}}"))),
-                new Case(Fixture.ECK, "ECK manages",
-                        world -> world.api.edit(Kind.ECK, "shop", json -> json.withObject("/metadata").remove("annotations"))),
-                new Case(Fixture.ECK, "You may not list beats.beat.k8s.elastic.co", world -> world.api.forbidden.add("list beats")),
-                new Case(Fixture.ECK, "You may not delete elasticsearches", world -> world.api.forbidden.add("delete elasticsearches")),
+                new Case(
+                        Fixture.ECK,
+                        "Elasticsearch watched refers to Elasticsearch shop",
+                        world -> add(
+                                world,
+                                Kind.ECK,
+                                "watched",
+                                "spec: {monitoring: {logs: {elasticsearchRefs: [{name: shop, namespace: search}]}}}")),
+                new Case(
+                        Fixture.ECK,
+                        "resource fleet in namespace agents refers to",
+                        world -> world.api.put(StoredObject.of(
+                                Kind.SECRET,
+                                "agents-fleet-user",
+                                Map.of(
+                                        "common.k8s.elastic.co/type",
+                                        "user",
+                                        Source.ECK_CLUSTER,
+                                        "shop",
+                                        "agentassociation.k8s.elastic.co/name",
+                                        "fleet",
+                                        "agentassociation.k8s.elastic.co/namespace",
+                                        "agents")))),
+                new Case(Fixture.ECK, "PersistentVolumeClaim backups would be deleted, but it is bound", world -> {
+                    ownedByEck(world, add(world, Kind.CLAIM, "backups", "spec: {}"));
+                    world.settle();
+                }),
+                new Case(
+                        Fixture.ECK,
+                        "Service later would be deleted, but it selects pods that stay",
+                        world -> ownedByEck(
+                                world,
+                                add(
+                                        world,
+                                        Kind.SERVICE,
+                                        "later",
+                                        "spec: {selector: {shardwright.dev/cluster: shop}}"))),
+                new Case(
+                        Fixture.ECK,
+                        "ECK manages",
+                        world -> world.api.edit(Kind.ECK, "shop", json -> json.withObject("/metadata")
+                                .remove("annotations"))),
+                new Case(
+                        Fixture.ECK,
+                        "You may not list beats.beat.k8s.elastic.co",
+                        world -> world.api.forbidden.add("list beats")),
+                new Case(
+                        Fixture.ECK,
+                        "You may not delete elasticsearches",
+                        world -> world.api.forbidden.add("delete elasticsearches")),
                 new Case(Fixture.ECK, "The Helm release stack also has Beat other", world -> {
                     add(world, beat, "other", "spec: {}");
                     annotate(world, beat, "other", "meta.helm.sh/release-name", "stack");
@@ -163,18 +227,37 @@ class FinishTest {
                     addWorkload(world, Kind.DEPLOYMENT, "{}");
                     annotate(world, Kind.DEPLOYMENT, "app", "meta.helm.sh/release-name", "wiki");
                 }),
-                new Case(Fixture.BITNAMI, "named by CronJob copy",
-                        world -> add(world, Kind.CRON_JOB, "copy", "spec: {jobTemplate: {spec: {template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data-wiki-elasticsearch-data-0}}]}}}}}")),
-                new Case(Fixture.BITNAMI, "has 1 replicas again",
-                        world -> world.api.edit(Kind.STATEFUL_SET, "wiki-elasticsearch-data", json -> json.withObject("/spec").put("replicas", 1))),
+                new Case(
+                        Fixture.BITNAMI,
+                        "named by CronJob copy",
+                        world -> add(
+                                world,
+                                Kind.CRON_JOB,
+                                "copy",
+                                "spec: {jobTemplate: {spec: {template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data-wiki-elasticsearch-data-0}}]}}}}}")),
+                new Case(
+                        Fixture.BITNAMI,
+                        "has 1 replicas again",
+                        world -> world.api.edit(
+                                Kind.STATEFUL_SET, "wiki-elasticsearch-data", json -> json.withObject("/spec")
+                                        .put("replicas", 1))),
                 new Case(Fixture.BITNAMI, "If you need neither, delete the claim yourself", world -> {
                     world.api.remove(world.api.require(Kind.CLAIM, "data-wiki-elasticsearch-data-0"));
                     add(world, Kind.CLAIM, "data-wiki-elasticsearch-data-0", "spec: {}");
                     world.settle();
                 }),
-                new Case(Fixture.BITNAMI, "Argo CD has applied",
-                        world -> annotate(world, Kind.STATEFUL_SET, "wiki-elasticsearch-data", "argocd.argoproj.io/tracking-id", "wiki")),
-                new Case(Fixture.BITNAMI, "was deleted. Create it again",
+                new Case(
+                        Fixture.BITNAMI,
+                        "Argo CD has applied",
+                        world -> annotate(
+                                world,
+                                Kind.STATEFUL_SET,
+                                "wiki-elasticsearch-data",
+                                "argocd.argoproj.io/tracking-id",
+                                "wiki")),
+                new Case(
+                        Fixture.BITNAMI,
+                        "was deleted. Create it again",
                         world -> world.api.remove(world.api.all(Kind.CLUSTER).getFirst())));
     }
 
@@ -199,14 +282,24 @@ class FinishTest {
         Kind<?> beat = Kind.find(BEAT, "Beat").orElseThrow();
         add(world, beat, "elsewhere", "spec: {elasticsearchRef: {name: shop, namespace: other}}");
         add(world, beat, "moved", "spec: {elasticsearchRef: {secretName: shop-es-elastic-user}}");
-        addWorkload(world, Kind.DEPLOYMENT, "{volumes: [{name: " + PUBLIC + ", secret: {secretName: shop-es-http-certs-public}}]}");
-        add(world, Kind.BUDGET, "shop-es-default-pdb", "spec: {selector: {matchLabels: {shardwright.dev/cluster: shop}}}");
+        addWorkload(
+                world,
+                Kind.DEPLOYMENT,
+                "{volumes: [{name: " + PUBLIC + ", secret: {secretName: shop-es-http-certs-public}}]}");
+        add(
+                world,
+                Kind.BUDGET,
+                "shop-es-default-pdb",
+                "spec: {selector: {matchLabels: {shardwright.dev/cluster: shop}}}");
         annotate(world, Kind.ECK, "shop", "argocd.argoproj.io/tracking-id", "shop");
         world.gitOpsRemoved = true;
         assertThat(finish(world)).as(world::output).isEqualTo(ExitCode.DONE);
         world.settle();
         assertThat(titles(world))
-                .contains("Secret shop-es-elastic-user", "Secret shop-es-http-certs-public", "PodDisruptionBudget shop-es-default-pdb")
+                .contains(
+                        "Secret shop-es-elastic-user",
+                        "Secret shop-es-http-certs-public",
+                        "PodDisruptionBudget shop-es-default-pdb")
                 .doesNotContain("Elasticsearch shop");
     }
 
@@ -214,7 +307,9 @@ class FinishTest {
     @DisplayName("a use that begins during the run stops it")
     void checksBeforeEachStep() {
         World world = takenOver(Fixture.ELASTIC_CHART);
-        world.afterWrite = () -> addWorkload(world, Kind.DEPLOYMENT,
+        world.afterWrite = () -> addWorkload(
+                world,
+                Kind.DEPLOYMENT,
                 "{volumes: [{persistentVolumeClaim: {claimName: elasticsearch-master-elasticsearch-master-0}}]}");
         assertThat(finish(world)).as(world::output).isEqualTo(ExitCode.STOPPED);
         assertThat(world.api.all(Kind.CLAIM)).hasSize(6);

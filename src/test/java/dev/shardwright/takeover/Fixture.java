@@ -69,7 +69,10 @@ enum Fixture {
                 .replace("$${", "${");
         return Stream.of(filled.split("(?m)^---$"))
                 .map(document -> Json.readYaml(document).orElseThrow())
-                .flatMap(json -> Kind.find(json.path("apiVersion").asText(), json.path("kind").asText()).stream()
+                .flatMap(json -> Kind.find(
+                                json.path("apiVersion").asText(),
+                                json.path("kind").asText())
+                        .stream()
                         .map(kind -> stored(new StoredObject(kind, json))))
                 .toList();
     }

@@ -25,17 +25,30 @@ class HelmReleasesTest {
     Path folder;
 
     private void chart(String path, String name, String kind) throws IOException {
-        Path chart = Files.createDirectories(folder.resolve(path).resolve("templates")).getParent();
+        Path chart = Files.createDirectories(folder.resolve(path).resolve("templates"))
+                .getParent();
         Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
-        Files.writeString(chart.resolve("templates/object.yaml"), "apiVersion: v1\nkind: " + kind + "\nmetadata: {name: " + name + "}\n");
+        Files.writeString(
+                chart.resolve("templates/object.yaml"),
+                "apiVersion: v1\nkind: " + kind + "\nmetadata: {name: " + name + "}\n");
     }
 
     private List<String> unseenAfterUpgrade(int helm) {
-        var result = server.helm(helm, folder, "upgrade", "--install", "shop", folder.resolve("app").toString(), "-n", namespace);
+        var result = server.helm(
+                helm,
+                folder,
+                "upgrade",
+                "--install",
+                "shop",
+                folder.resolve("app").toString(),
+                "-n",
+                namespace);
         assertThat(result.exitCode()).as(result.output()).isZero();
         List<Secret> records = new ClientKubernetes(server.client(), namespace).helmRecords("shop");
         assertThat(records).isNotEmpty();
-        return HelmReleases.unseen(records, namespace).stream().map(Metadata::title).toList();
+        return HelmReleases.unseen(records, namespace).stream()
+                .map(Metadata::title)
+                .toList();
     }
 
     @ParameterizedTest(name = "Helm {0}")

@@ -33,10 +33,17 @@ class KibanaTakeoverApiServerTest {
                 .orElseThrow();
         kubernetes.of(found).write(Edits.copy(found, copy -> copy.getSpec().setReplicas(0)));
 
-        assertThat(kubernetes.in(other).list(Kind.DEPLOYMENT).getFirst().getSpec().getReplicas()).isZero();
+        assertThat(kubernetes
+                        .in(other)
+                        .list(Kind.DEPLOYMENT)
+                        .getFirst()
+                        .getSpec()
+                        .getReplicas())
+                .isZero();
         assertThat(kubernetes.list(Kind.DEPLOYMENT)).isEmpty();
         try (KubernetesClient nobody = server.clientAs(other, "default")) {
-            assertThat(new ClientKubernetes(nobody, other).listEverywhere(Kind.DEPLOYMENT)).isEmpty();
+            assertThat(new ClientKubernetes(nobody, other).listEverywhere(Kind.DEPLOYMENT))
+                    .isEmpty();
         }
     }
 

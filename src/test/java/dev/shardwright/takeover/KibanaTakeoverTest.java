@@ -31,8 +31,10 @@ class KibanaTakeoverTest {
     private static final String KEY_OF_ECK = "objects-" + KEY;
     private static final String OTHER = "o".repeat(32);
     private static final String HERE = Fixture.NAMESPACE;
-    private static final String VARIABLE = "- {name: XPACK_ENCRYPTEDSAVEDOBJECTS_ENCRYPTIONKEY, value: \"" + KEY + "\"}";
-    private static final String FILE = "- {name: file, mountPath: /usr/share/kibana/config/kibana.yml, subPath: kibana.yml}";
+    private static final String VARIABLE =
+            "- {name: XPACK_ENCRYPTEDSAVEDOBJECTS_ENCRYPTIONKEY, value: \"" + KEY + "\"}";
+    private static final String FILE =
+            "- {name: file, mountPath: /usr/share/kibana/config/kibana.yml, subPath: kibana.yml}";
 
     private KibanaWorld kibanas;
     private World world;
@@ -45,13 +47,20 @@ class KibanaTakeoverTest {
             return kibanas.add(namespace, key, change);
         }
         CertificateAuthority.IssuedCertificate named = Fixture.OLD_AUTHORITY.issue(
-                LeafRequest.of("es", List.of(fixture.service + "." + HERE + ".svc")), Fixture.START, Duration.ofDays(300));
+                LeafRequest.of("es", List.of(fixture.service + "." + HERE + ".svc")),
+                Fixture.START,
+                Duration.ofDays(300));
         world.api.all(Kind.SECRET).stream()
                 .filter(secret -> secret.name().matches(".*(http-certs-internal|master-certs)"))
-                .forEach(secret -> world.api.put(secret.withData("tls.crt", named.certificatePem()).withData("tls.key", named.privateKeyPem())));
-        return kibanas.add(namespace, key, text -> change.apply(text
-                .replace("elasticsearchRef: {name: shop}", "elasticsearchRef: {name: shop, namespace: " + HERE + "}")
-                .replace("//elasticsearch-master:", "//elasticsearch-master." + HERE + ":")));
+                .forEach(secret -> world.api.put(
+                        secret.withData("tls.crt", named.certificatePem()).withData("tls.key", named.privateKeyPem())));
+        return kibanas.add(
+                namespace,
+                key,
+                text -> change.apply(text.replace(
+                                "elasticsearchRef: {name: shop}",
+                                "elasticsearchRef: {name: shop, namespace: " + HERE + "}")
+                        .replace("//elasticsearch-master:", "//elasticsearch-master." + HERE + ":")));
     }
 
     private FakeKubernetes eck() {
@@ -75,14 +84,21 @@ class KibanaTakeoverTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ECK, search, shop-kb-http", "ECK, web, shop-kb-http", "ELASTIC_CHART, search, ui-kibana", "ELASTIC_CHART, web, ui-kibana"})
+    @CsvSource({
+        "ECK, search, shop-kb-http",
+        "ECK, web, shop-kb-http",
+        "ELASTIC_CHART, search, ui-kibana",
+        "ELASTIC_CHART, web, ui-kibana"
+    })
     @DisplayName("killed after each write, it keeps key and address, also when the old Kibana is deleted")
     void comesAlong(Fixture fixture, String namespace, String service) {
         String key = fixture == Fixture.ECK ? KEY_OF_ECK : KEY;
         FakeKubernetes api = source(fixture, namespace, key, text -> text);
 
         world.runKilledAfter(1, false);
-        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY)).as("after the first write").contains(key);
+        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY))
+                .as("after the first write")
+                .contains(key);
         ends(world.runInSingleWrites(false), ExitCode.DONE);
         assertThat(kibanas.behind(api, service)).containsExactly("new " + key);
 
@@ -108,11 +124,15 @@ class KibanaTakeoverTest {
         ends(world.forwards(), ExitCode.DONE);
 
         StoredObject kibana = api.require(Kind.KIBANA, "shop");
-        assertThat(api.require(Kind.SECRET, kibana.text("/spec/http/tls/secretName")).data("tls.crt"))
+        assertThat(api.require(Kind.SECRET, kibana.text("/spec/http/tls/secretName"))
+                        .data("tls.crt"))
                 .contains(KibanaWorld.CERTIFICATE.certificatePem());
-        assertThat(api.find(Kind.SECRET, KibanaNames.user(Kind.KIBANA.read(kibana.json())))).isEmpty();
-        assertThat(api.require(Kind.SECRET, "shop-kb-http-certs-public").labels()).doesNotContainKey("eck.k8s.elastic.co/owner-name");
-        assertThat(world.output()).contains("ECK's Kibana search/shop cannot log in to the new nodes. It is unavailable");
+        assertThat(api.find(Kind.SECRET, KibanaNames.user(Kind.KIBANA.read(kibana.json()))))
+                .isEmpty();
+        assertThat(api.require(Kind.SECRET, "shop-kb-http-certs-public").labels())
+                .doesNotContainKey("eck.k8s.elastic.co/owner-name");
+        assertThat(world.output())
+                .contains("ECK's Kibana search/shop cannot log in to the new nodes. It is unavailable");
     }
 
     @Test
@@ -124,10 +144,16 @@ class KibanaTakeoverTest {
         StoredObject kibana = api.require(Kind.KIBANA, "shop");
         StoredObject login = api.require(Kind.SECRET, kibana.text("/spec/external/credentialsSecretName"));
         StoredObject user = world.api.require(Kind.SECRET, "shop-kept-kibana-user-web");
-        assertThat(login.data("url")).contains("https://shop-es-http.search.svc:9200").contains(kibana.text("/spec/external/url"));
+        assertThat(login.data("url"))
+                .contains("https://shop-es-http.search.svc:9200")
+                .contains(kibana.text("/spec/external/url"));
         assertThat(login.data("password")).isNotEmpty().isEqualTo(user.data("password"));
         assertThat(user.data("roles")).contains("kibana_system");
-        assertThat(world.api.require(Kind.CLUSTER, "shop").at("/spec/auth/users").toString()).contains(user.name());
+        assertThat(world.api
+                        .require(Kind.CLUSTER, "shop")
+                        .at("/spec/auth/users")
+                        .toString())
+                .contains(user.name());
     }
 
     @ParameterizedTest
@@ -135,8 +161,11 @@ class KibanaTakeoverTest {
     void printedResourcesCanBeEditedAndGivenBack(String namespace) {
         FakeKubernetes api = source(Fixture.ECK, namespace, KEY_OF_ECK, text -> text);
         ends(world.run(Mode.PRINT_RESOURCE, false), ExitCode.DONE);
-        List<ObjectNode> printed = Stream.of(world.output().split("(?m)^---$", -1)).map(text -> Json.readYaml(text).orElseThrow()).toList();
-        assertThat(printed.getLast().at("/spec/encryptionKeysSecretName").asText()).endsWith(KibanaWorld.KEPT_SUFFIX);
+        List<ObjectNode> printed = Stream.of(world.output().split("(?m)^---$", -1))
+                .map(text -> Json.readYaml(text).orElseThrow())
+                .toList();
+        assertThat(printed.getLast().at("/spec/encryptionKeysSecretName").asText())
+                .endsWith(KibanaWorld.KEPT_SUFFIX);
         assertThat(world.writes).isZero();
 
         printed.getLast().withObject("/metadata").put("name", "ui");
@@ -152,17 +181,31 @@ class KibanaTakeoverTest {
         String map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: file}\ndata: {kibana.yml: '%s'}\n";
         String name = KibanaNames.SAVED_OBJECTS_KEY;
         String variable = KibanaNames.variable(name);
-        UnaryOperator<String> keystore = text -> text + "---\n" + secret.formatted("shop-kb-secure-settings", name, "\"" + OTHER + "\"");
-        UnaryOperator<String> overriding = text -> text.replace("        ports: [{name: https, cont", "        env: [{name: " + variable + ", value: " + OTHER + "}]\n        ports: [{name: https, cont");
-        UnaryOperator<String> reference = text -> text.replace(VARIABLE, "- {name: " + variable + ", valueFrom: {secretKeyRef: {name: a, key: b}}}") + "---\n" + secret.formatted("a", "b", OTHER);
-        UnaryOperator<String> all = text -> text.replace(VARIABLE, "").replace("  env:", "  envFrom: [{secretRef: {name: a}}]\n        env:") + "---\n" + secret.formatted("a", variable, OTHER);
-        UnaryOperator<String> nested = text -> withFile(text, "configMap: {name: file}", map.formatted("xpack.encryptedSavedObjects: {encryptionKey: " + OTHER + "}"));
-        UnaryOperator<String> placeholder = text -> withFile(text, "configMap: {name: file}", map.formatted(name + ": ${OWN}")).replace("  env:", "  env:\n        - {name: OWN, value: " + OTHER + "}");
-        UnaryOperator<String> inSecret = text -> withFile(text, "secret: {secretName: a}", secret.formatted("a", "kibana.yml", name + ": " + OTHER));
+        UnaryOperator<String> keystore =
+                text -> text + "---\n" + secret.formatted("shop-kb-secure-settings", name, "\"" + OTHER + "\"");
+        UnaryOperator<String> overriding = text -> text.replace(
+                "        ports: [{name: https, cont",
+                "        env: [{name: " + variable + ", value: " + OTHER + "}]\n        ports: [{name: https, cont");
+        UnaryOperator<String> reference = text ->
+                text.replace(VARIABLE, "- {name: " + variable + ", valueFrom: {secretKeyRef: {name: a, key: b}}}")
+                        + "---\n" + secret.formatted("a", "b", OTHER);
+        UnaryOperator<String> all = text ->
+                text.replace(VARIABLE, "").replace("  env:", "  envFrom: [{secretRef: {name: a}}]\n        env:")
+                        + "---\n" + secret.formatted("a", variable, OTHER);
+        UnaryOperator<String> nested = text -> withFile(
+                text,
+                "configMap: {name: file}",
+                map.formatted("xpack.encryptedSavedObjects: {encryptionKey: " + OTHER + "}"));
+        UnaryOperator<String> placeholder =
+                text -> withFile(text, "configMap: {name: file}", map.formatted(name + ": ${OWN}"))
+                        .replace("  env:", "  env:\n        - {name: OWN, value: " + OTHER + "}");
+        UnaryOperator<String> inSecret = text ->
+                withFile(text, "secret: {secretName: a}", secret.formatted("a", "kibana.yml", name + ": " + OTHER));
         UnaryOperator<String> bitnami = text -> nested.apply(text)
                 .replace(FILE, "- {name: file, mountPath: /bitnami/kibana/conf}")
                 .replace("docker.elastic.co/kibana/kibana", "docker.io/bitnami/kibana")
-                .replace("kibana.yml: '", "kibana.yml: '{elasticsearch.hosts: [\"https://elasticsearch-master:9200\"], ")
+                .replace(
+                        "kibana.yml: '", "kibana.yml: '{elasticsearch.hosts: [\"https://elasticsearch-master:9200\"], ")
                 .replace(OTHER + "}'", OTHER + "}}'");
         return Stream.of(
                 Arguments.of("secure settings", Fixture.ECK, keystore),
@@ -182,8 +225,11 @@ class KibanaTakeoverTest {
 
         ends(world.forwards(), ExitCode.DONE);
 
-        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY)).as(place).contains(OTHER);
-        assertThat(api.all(Kind.KIBANA)).singleElement().satisfies(kibana -> assertThat(kibana.at("/spec").toString())
+        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY))
+                .as(place)
+                .contains(OTHER);
+        assertThat(api.all(Kind.KIBANA)).singleElement().satisfies(kibana -> assertThat(
+                        kibana.at("/spec").toString())
                 .doesNotContain(OTHER, "ENCRYPTIONKEY", "bitnami"));
     }
 
@@ -209,16 +255,25 @@ class KibanaTakeoverTest {
 
         assertThat(kibanas.behind(api, "worker-kibana")).containsExactly("new " + KEY);
         assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.EARLIER_KEYS)).contains("[\"" + OTHER + "\"]");
-        assertThat(api.all(Kind.KIBANA)).hasSize(2).allMatch(kibana -> kibana.text("/spec/secureSettings/0/entries/0/key").equals(KibanaNames.EARLIER_KEYS));
+        assertThat(api.all(Kind.KIBANA)).hasSize(2).allMatch(kibana -> kibana.text(
+                        "/spec/secureSettings/0/entries/0/key")
+                .equals(KibanaNames.EARLIER_KEYS));
     }
 
     @Test
     void keysThatCannotBeReadMustBeGiven() {
-        FakeKubernetes api = source(Fixture.ELASTIC_CHART, HERE, OTHER, text -> withFile(text, "emptyDir: {}", "{apiVersion: v1, kind: Secret, metadata: {name: a}}"));
+        FakeKubernetes api = source(
+                Fixture.ELASTIC_CHART,
+                HERE,
+                OTHER,
+                text -> withFile(text, "emptyDir: {}", "{apiVersion: v1, kind: Secret, metadata: {name: a}}"));
         ends(world.forwards(), ExitCode.REFUSED);
-        assertThat(world.output()).contains("are not known: its kibana.yml cannot be read", "create Secret elasticsearch-kept-kibana-keys");
+        assertThat(world.output())
+                .contains(
+                        "are not known: its kibana.yml cannot be read", "create Secret elasticsearch-kept-kibana-keys");
 
-        api.put(StoredObject.of(Kind.SECRET, "elasticsearch-kept-kibana-keys", Map.of()).withData(KibanaNames.SAVED_OBJECTS_KEY, OTHER));
+        api.put(StoredObject.of(Kind.SECRET, "elasticsearch-kept-kibana-keys", Map.of())
+                .withData(KibanaNames.SAVED_OBJECTS_KEY, OTHER));
         ends(world.forwards(), ExitCode.DONE);
 
         assertThat(kibanas.behind(api, "ui-kibana")).containsExactly("new " + OTHER);
@@ -228,13 +283,18 @@ class KibanaTakeoverTest {
     @ValueSource(strings = {HERE, "web"})
     void rollbackLeavesKibanaAsItWasAndKeepsOnlyTheKeys(String namespace) {
         FakeKubernetes api = source(Fixture.ECK, namespace, KEY_OF_ECK, text -> text);
-        List<StoredObject> before = List.of(api.require(Kind.ECK_KIBANA, "shop"), api.require(Kind.SERVICE, "shop-kb-http"));
+        List<StoredObject> before =
+                List.of(api.require(Kind.ECK_KIBANA, "shop"), api.require(Kind.SERVICE, "shop-kb-http"));
         assertThat(world.runKilledAfter(20, false)).isEmpty();
 
         ends(world.runInSingleWrites(true), ExitCode.DONE);
 
-        assertThat(before).allMatch(object -> api.require(object.kind(), object.name()).equals(object));
-        assertThat(Stream.of(api, world.api).flatMap(place -> place.all(Kind.SECRET).stream()).map(StoredObject::name).filter(name -> name.contains("-kept-")))
+        assertThat(before)
+                .allMatch(object -> api.require(object.kind(), object.name()).equals(object));
+        assertThat(Stream.of(api, world.api)
+                        .flatMap(place -> place.all(Kind.SECRET).stream())
+                        .map(StoredObject::name)
+                        .filter(name -> name.contains("-kept-")))
                 .isNotEmpty()
                 .allMatch(name -> name.endsWith(KibanaWorld.KEPT_SUFFIX));
     }
@@ -255,7 +315,8 @@ class KibanaTakeoverTest {
     void keyThatHasChangedOnTheWayStopsTheMove() {
         FakeKubernetes api = eck();
         assertThat(world.runKilledAfter(20, false)).isEmpty();
-        api.put(StoredObject.of(Kind.SECRET, "shop-kb-secure-settings", Map.of()).withData(KibanaNames.SAVED_OBJECTS_KEY, OTHER));
+        api.put(StoredObject.of(Kind.SECRET, "shop-kb-secure-settings", Map.of())
+                .withData(KibanaNames.SAVED_OBJECTS_KEY, OTHER));
 
         ends(world.forwards(), ExitCode.STOPPED);
 
@@ -284,14 +345,19 @@ class KibanaTakeoverTest {
 
         ends(world.forwards(), ExitCode.DONE);
 
-        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY)).contains(KEY_OF_ECK);
+        assertThat(KibanaWorld.keptKeys(api).data(KibanaNames.SAVED_OBJECTS_KEY))
+                .contains(KEY_OF_ECK);
         assertThat(api.all(Kind.KIBANA)).isEmpty();
         assertThat(world.output()).contains("so it stops working");
     }
 
     @Test
     void kibanaOfAnotherClusterIsLeftAlone() {
-        FakeKubernetes api = source(Fixture.ELASTIC_CHART, "web", KEY, text -> text.replace("elasticsearch-master.search", "elasticsearch-master"));
+        FakeKubernetes api = source(
+                Fixture.ELASTIC_CHART,
+                "web",
+                KEY,
+                text -> text.replace("elasticsearch-master.search", "elasticsearch-master"));
 
         ends(world.forwards(), ExitCode.DONE);
 
@@ -318,7 +384,8 @@ class KibanaTakeoverTest {
             networking.k8s.io/v1     | NetworkPolicy | limit    | {podSelector: {matchLabels: {kibana.k8s.elastic.co/name: shop}}} | NetworkPolicy limit selects the pods of
             """)
     void whatIsInTheWayIsNamed(String apiVersion, String kind, String name, String spec, String message) {
-        eck().put(KibanaWorld.object("{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: %s}".formatted(apiVersion, kind, name, spec)));
+        eck().put(KibanaWorld.object(
+                "{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: %s}".formatted(apiVersion, kind, name, spec)));
         choose(choices -> choices.acceptChanges(false));
 
         ends(world.forwards(), ExitCode.REFUSED);

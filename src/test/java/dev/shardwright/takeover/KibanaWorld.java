@@ -69,7 +69,8 @@ final class KibanaWorld {
             StoredObject object = read.with(json -> json.withObject("/metadata").put("namespace", namespace));
             if (object.labels().getOrDefault("common.k8s.elastic.co/type", "").equals("service-account-token")) {
                 world.api.put(Controllers.owned(
-                        read.with(json -> json.withObject("/metadata/labels").put("kibanaassociation.k8s.elastic.co/namespace", namespace)),
+                        read.with(json -> json.withObject("/metadata/labels")
+                                .put("kibanaassociation.k8s.elastic.co/namespace", namespace)),
                         world.api.require(Kind.ECK, "shop")));
             } else if (object.kind() == Kind.ECK_KIBANA) {
                 owner = Optional.of(api.put(object));
@@ -88,17 +89,26 @@ final class KibanaWorld {
 
     private static List<StoredObject> read(String file, UnaryOperator<String> change) {
         Map<String, String> values = Map.of(
-                "NAMESPACE", Fixture.NAMESPACE,
-                "VERSION", Fixture.VERSION,
-                "KIBANA_KEY", KEY,
-                "KIBANA_CA", Fixture.OLD_AUTHORITY.certificatePem(),
-                "KIBANA_CERTIFICATE", CERTIFICATE.certificatePem(),
-                "KIBANA_CERTIFICATE_KEY", CERTIFICATE.privateKeyPem());
+                "NAMESPACE",
+                Fixture.NAMESPACE,
+                "VERSION",
+                Fixture.VERSION,
+                "KIBANA_KEY",
+                KEY,
+                "KIBANA_CA",
+                Fixture.OLD_AUTHORITY.certificatePem(),
+                "KIBANA_CERTIFICATE",
+                CERTIFICATE.certificatePem(),
+                "KIBANA_CERTIFICATE_KEY",
+                CERTIFICATE.privateKeyPem());
         try {
             String text = Pattern.compile("[$][{](\\w+)}")
                     .matcher(Files.readString(Path.of("src/e2e/resources/sources", file + ".yaml")))
-                    .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), "any").replace("\n", "\\n")));
-            return Stream.of(change.apply(text).split("(?m)^---$", -1)).map(KibanaWorld::object).toList();
+                    .replaceAll(found -> Matcher.quoteReplacement(
+                            values.getOrDefault(found.group(1), "any").replace("\n", "\\n")));
+            return Stream.of(change.apply(text).split("(?m)^---$", -1))
+                    .map(KibanaWorld::object)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -109,7 +119,9 @@ final class KibanaWorld {
         Map<String, String> texts = Json.texts(json.path("stringData"));
         json.remove("stringData");
         StoredObject object = new StoredObject(
-                Kind.find(json.path("apiVersion").asText(), json.path("kind").asText()).orElseThrow(), json);
+                Kind.find(json.path("apiVersion").asText(), json.path("kind").asText())
+                        .orElseThrow(),
+                json);
         for (Map.Entry<String, String> text : texts.entrySet()) {
             object = object.withData(text.getKey(), text.getValue());
         }
@@ -131,16 +143,23 @@ final class KibanaWorld {
     /** ECK sets back what others change. */
     private static void eck(FakeKubernetes api, StoredObject kibana) {
         if (!"false".equals(kibana.annotations().get("eck.k8s.elastic.co/managed"))) {
-            api.edit(Kind.DEPLOYMENT, kibana.name() + "-kb", json -> json.withObject("/spec").set("replicas", kibana.at("/spec/count")));
+            api.edit(Kind.DEPLOYMENT, kibana.name() + "-kb", json -> json.withObject("/spec")
+                    .set("replicas", kibana.at("/spec/count")));
             api.edit(Kind.SERVICE, kibana.name() + "-kb-http", json -> json.withObject("/spec")
-                    .set("selector", api.require(Kind.DEPLOYMENT, kibana.name() + "-kb").at("/spec/selector/matchLabels")));
+                    .set(
+                            "selector",
+                            api.require(Kind.DEPLOYMENT, kibana.name() + "-kb").at("/spec/selector/matchLabels")));
         }
     }
 
     private static void deployment(FakeKubernetes api, StoredObject deployment) {
         int replicas = deployment.at("/spec/replicas").asInt();
         if (replicas > 0) {
-            start(api, deployment, Json.texts(deployment.at("/spec/template/metadata/labels")), deployment.annotations().get(KEY_OF_POD));
+            start(
+                    api,
+                    deployment,
+                    Json.texts(deployment.at("/spec/template/metadata/labels")),
+                    deployment.annotations().get(KEY_OF_POD));
         } else {
             api.find(Kind.POD, podOf(deployment)).ifPresent(api::remove);
         }
@@ -151,7 +170,8 @@ final class KibanaWorld {
 
     private void operator(FakeKubernetes api, StoredObject kibana) {
         boolean hasLogin = kibana.at("/spec").has("clusterRef")
-                || api.find(Kind.SECRET, kibana.text("/spec/external/credentialsSecretName")).isPresent();
+                || api.find(Kind.SECRET, kibana.text("/spec/external/credentialsSecretName"))
+                        .isPresent();
         Optional<String> key = api.find(Kind.SECRET, kibana.text("/spec/encryptionKeysSecretName"))
                 .flatMap(secret -> secret.data(KibanaNames.SAVED_OBJECTS_KEY))
                 .filter(any -> newPodsStart && hasLogin);
@@ -159,7 +179,8 @@ final class KibanaWorld {
         api.put(kibana.with(json -> {
             ObjectNode status = json.putObject("status");
             status.set("observedGeneration", kibana.at("/metadata/generation"));
-            status.putArray("conditions").addObject()
+            status.putArray("conditions")
+                    .addObject()
                     .put("type", "Ready")
                     .put("status", key.isPresent() ? "True" : "False")
                     .put("message", key.isPresent() ? "ready" : "the image is missing");
@@ -172,7 +193,9 @@ final class KibanaWorld {
 
     private static void start(FakeKubernetes api, StoredObject owner, Map<String, String> labels, String key) {
         if (api.find(Kind.POD, podOf(owner)).isEmpty()) {
-            api.put(Controllers.owned(StoredObject.of(Kind.POD, podOf(owner), labels), owner).withAnnotation(KEY_OF_POD, key).with(json -> json.putObject("spec")));
+            api.put(Controllers.owned(StoredObject.of(Kind.POD, podOf(owner), labels), owner)
+                    .withAnnotation(KEY_OF_POD, key)
+                    .with(json -> json.putObject("spec")));
         }
     }
 
@@ -183,17 +206,19 @@ final class KibanaWorld {
                         .collect(Collectors.groupingBy(pod -> pod.annotations().get(KEY_OF_POD), Collectors.toList()))
                         .values())
                 .as(() -> "pods by their keys, after:\n" + world.output())
-                .satisfiesAnyOf(
-                        groups -> assertThat(groups).hasSizeLessThan(2),
-                        groups -> assertThat(groups).allMatch(pods -> pods.stream().noneMatch(pod -> pod.labels().containsKey(Labels.KIBANA))));
+                .satisfiesAnyOf(groups -> assertThat(groups).hasSizeLessThan(2), groups -> assertThat(groups)
+                        .allMatch(pods ->
+                                pods.stream().noneMatch(pod -> pod.labels().containsKey(Labels.KIBANA))));
     }
 
     /** Returns the keys of the pods that a Service selects, with "new " in front of those of the operator's pods. */
     List<String> behind(FakeKubernetes api, String service) {
-        Map<String, String> selector = Json.texts(api.require(Kind.SERVICE, service).at("/spec/selector"));
+        Map<String, String> selector =
+                Json.texts(api.require(Kind.SERVICE, service).at("/spec/selector"));
         return api.all(Kind.POD).stream()
                 .filter(pod -> Selectors.matches(selector, pod.labels()))
-                .map(pod -> (pod.labels().containsKey(Labels.KIBANA) ? "new " : "") + pod.annotations().get(KEY_OF_POD))
+                .map(pod -> (pod.labels().containsKey(Labels.KIBANA) ? "new " : "")
+                        + pod.annotations().get(KEY_OF_POD))
                 .toList();
     }
 

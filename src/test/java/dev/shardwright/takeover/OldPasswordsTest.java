@@ -22,7 +22,8 @@ class OldPasswordsTest {
 
     private void restart(String pod) {
         world.passwords.put(pod, "random");
-        world.api.edit(Kind.POD, pod, json -> json.withObject("/metadata").put("creationTimestamp", "2027-01-01T00:00:00Z"));
+        world.api.edit(
+                Kind.POD, pod, json -> json.withObject("/metadata").put("creationTimestamp", "2027-01-01T00:00:00Z"));
     }
 
     @Test
@@ -31,7 +32,11 @@ class OldPasswordsTest {
         upgrade();
         assertThat(world.run(Mode.DRY_RUN, false)).isEqualTo(ExitCode.REFUSED);
         assertThat(world.output())
-                .contains("helm upgrade", "ELASTIC_PASSWORD", "exec " + SET + "-0", "patch secret " + SET + "-credentials")
+                .contains(
+                        "helm upgrade",
+                        "ELASTIC_PASSWORD",
+                        "exec " + SET + "-0",
+                        "patch secret " + SET + "-credentials")
                 .doesNotContain(Fixture.PASSWORD);
     }
 
@@ -56,7 +61,7 @@ class OldPasswordsTest {
     @DisplayName("a rollback ends although each old pod starts with the new password")
     void rollback() {
         while (world.api.all(Kind.CLUSTER).stream()
-                        .noneMatch(cluster -> cluster.at("/spec/nodePools/0/replicas").asInt() == 3)) {
+                .noneMatch(cluster -> cluster.at("/spec/nodePools/0/replicas").asInt() == 3)) {
             assertThat(world.runKilledAfter(1, false)).as(world::output).isEmpty();
         }
         upgrade();

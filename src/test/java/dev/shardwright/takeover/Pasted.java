@@ -29,7 +29,11 @@ final class Pasted {
 
     /** Returns the indented lines. */
     static List<String> commands(String output) {
-        return output.lines().filter(line -> line.startsWith("  ")).map(String::strip).distinct().toList();
+        return output.lines()
+                .filter(line -> line.startsWith("  "))
+                .map(String::strip)
+                .distinct()
+                .toList();
     }
 
     /** Checks that each command has a line of its own, has no placeholder, and passes these options on. */
@@ -55,7 +59,8 @@ final class Pasted {
 
     /** Returns the words of each program that a command starts. */
     static List<List<String>> calls(String command) {
-        return shell(PROGRAMS + command).lines()
+        return shell(PROGRAMS + command)
+                .lines()
                 .map(call -> List.of(call.substring(0, call.length() - 1).split("\037", -1)))
                 .toList();
     }

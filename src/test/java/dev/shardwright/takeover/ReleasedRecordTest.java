@@ -23,7 +23,9 @@ class ReleasedRecordTest {
     private static final String KEY = "takeover.json";
 
     private static ObjectNode released() throws IOException {
-        return Json.read(Files.readString(Path.of("src/test/resources/compatibility/f8f6de86/takeover.json")), ObjectNode.class)
+        return Json.read(
+                        Files.readString(Path.of("src/test/resources/compatibility/f8f6de86/takeover.json")),
+                        ObjectNode.class)
                 .orElseThrow();
     }
 
@@ -43,7 +45,8 @@ class ReleasedRecordTest {
         World world = new World(Fixture.ECK, false, 1);
         world.runKilledAfter(22, false);
         StoredObject stored = world.api.require(Kind.CONFIG_MAP, "shop-takeover");
-        world.api.put(stored.withData(KEY, inFormatOf(released(), stored.data(KEY).orElseThrow()).toString()));
+        world.api.put(stored.withData(
+                KEY, inFormatOf(released(), stored.data(KEY).orElseThrow()).toString()));
         assertThat(world.run(Mode.RUN, rollback)).as(world::output).isEqualTo(ExitCode.DONE);
         assertThat(world.endpoints()).hasSize(3).allMatch(pod -> FakeNodes.isNew(pod) != rollback);
     }

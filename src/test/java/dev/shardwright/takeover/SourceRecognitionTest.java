@@ -20,21 +20,29 @@ class SourceRecognitionTest {
     private static final String NO_TLS = "does not use TLS between nodes";
 
     private static void editSets(World world, Consumer<ObjectNode> podSpec) {
-        world.api.all(Kind.STATEFUL_SET).forEach(set -> world.api.put(
-                set.with(json -> podSpec.accept(json.withObject("/spec/template/spec")))));
+        world.api
+                .all(Kind.STATEFUL_SET)
+                .forEach(
+                        set -> world.api.put(set.with(json -> podSpec.accept(json.withObject("/spec/template/spec")))));
     }
 
     private static void addVariables(World world, String variables) {
         editSets(world, spec -> Stream.of(variables.strip().split(" ", -1))
                 .map(variable -> variable.split("=", 2))
-                .forEach(parts ->
-                        spec.withArray("/containers/0/env").addObject().put("name", parts[0]).put("value", parts[1])));
+                .forEach(parts -> spec.withArray("/containers/0/env")
+                        .addObject()
+                        .put("name", parts[0])
+                        .put("value", parts[1])));
     }
 
     private static void mount(World world, String file, String text) {
         world.api.put(StoredObject.of(Kind.CONFIG_MAP, "config", Map.of()).withData(file, text));
         editSets(world, spec -> {
-            spec.withArray("/volumes").addObject().put("name", "config").putObject("configMap").put("name", "config");
+            spec.withArray("/volumes")
+                    .addObject()
+                    .put("name", "config")
+                    .putObject("configMap")
+                    .put("name", "config");
             spec.withArray("/containers/0/volumeMounts")
                     .addObject()
                     .put("name", "config")
@@ -74,7 +82,8 @@ class SourceRecognitionTest {
         addVariables(world, SECURE + "ELASTICSEARCH_SKIP_TRANSPORT_TLS=" + value);
         assertThat(dryRun(world)).containsOnlyOnce(NO_TLS);
         assertThat(world.output().lines().filter(line -> line.contains(NO_TLS)))
-                .allMatch(line -> line.contains("wiki-elasticsearch-data") && line.contains("wiki-elasticsearch-master"));
+                .allMatch(
+                        line -> line.contains("wiki-elasticsearch-data") && line.contains("wiki-elasticsearch-master"));
     }
 
     @Test

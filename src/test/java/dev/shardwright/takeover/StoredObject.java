@@ -73,8 +73,6 @@ record StoredObject(Kind<?> kind, ObjectNode json) {
         return !text("/metadata/deletionTimestamp").isEmpty();
     }
 
-    
-
     /** The condition of this type, if it is true. */
     Optional<JsonNode> condition(String type) {
         return Optional.of(Json.entry(at("/status/conditions"), "type", type))

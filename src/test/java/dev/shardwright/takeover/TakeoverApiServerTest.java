@@ -91,9 +91,10 @@ class TakeoverApiServerTest {
         assertThat(created).hasSizeGreaterThan(6);
         created.values()
                 .forEach(object -> kubernetes.tryCreate(Json.asWritten(object.with(json -> {
-                    json.remove("status");
-                    json.withObject("/metadata").retain("name", "labels");
-                }).json())));
+                            json.remove("status");
+                            json.withObject("/metadata").retain("name", "labels");
+                        })
+                        .json())));
     }
 
     @Test
@@ -150,7 +151,8 @@ class TakeoverApiServerTest {
             assertThat(limited.list(Kind.ECK_POLICY)).isEmpty();
             for (Kind<?> kind : List.of(Kind.DEPLOYMENT, Kind.SECRET, Kind.KIBANA)) {
                 assertThatThrownBy(() -> limited.list(kind))
-                        .isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isForbidden()).isTrue());
+                        .isInstanceOfSatisfying(KubernetesFailure.class, failure -> assertThat(failure.isForbidden())
+                                .isTrue());
             }
         }
     }
@@ -161,10 +163,19 @@ class TakeoverApiServerTest {
         kubernetes.write(Data.newSecret("object", Map.of()));
         Secret object = kubernetes.get(Kind.SECRET, "object").orElseThrow();
         assertThat(kubernetes.lastWarning(object)).isEmpty();
-        Map.of("2", "Warning", "1", "Warning", "3", "Normal").forEach((second, type) -> server.client().resource(new EventBuilder()
-                        .withNewMetadata().withName("event-" + second).withNamespace(namespace).endMetadata()
-                        .withNewInvolvedObject().withNamespace(namespace).withUid(Metadata.uid(object)).endInvolvedObject()
-                        .withType(type).withReason("Failed").withMessage("at " + second)
+        Map.of("2", "Warning", "1", "Warning", "3", "Normal").forEach((second, type) -> server.client()
+                .resource(new EventBuilder()
+                        .withNewMetadata()
+                        .withName("event-" + second)
+                        .withNamespace(namespace)
+                        .endMetadata()
+                        .withNewInvolvedObject()
+                        .withNamespace(namespace)
+                        .withUid(Metadata.uid(object))
+                        .endInvolvedObject()
+                        .withType(type)
+                        .withReason("Failed")
+                        .withMessage("at " + second)
                         .withLastTimestamp("2026-01-01T00:00:0" + second + "Z")
                         .build())
                 .create());
@@ -181,7 +192,8 @@ class TakeoverApiServerTest {
         server.kubectl("scale", "statefulset", "elasticsearch-master", "-n", namespace, "--replicas=0");
         Stream.of(Kind.SECRET, Kind.CLUSTER, Kind.CLAIM, Kind.CONFIG_MAP)
                 .flatMap(kind -> world.api.all(kind).stream())
-                .filter(object -> object.kind() != Kind.CONFIG_MAP || object.labels().containsKey(TakeoverRecord.LABEL))
+                .filter(object ->
+                        object.kind() != Kind.CONFIG_MAP || object.labels().containsKey(TakeoverRecord.LABEL))
                 .forEach(object -> kubernetes.write(Json.asWritten(object.with(json -> {
                             json.remove("status");
                             json.withObject("/metadata").retain("name", "labels");
@@ -196,13 +208,17 @@ class TakeoverApiServerTest {
         CommandRun held = CommandRun.of(finish);
         assertThat(held.exitCode()).as(held::toString).isEqualTo(3);
         assertThat(held.errors()).contains("No progress for 1 seconds", "kubernetes.io/pvc-protection");
-        kubernetes.list(Kind.CLAIM).forEach(claim -> kubernetes.write(Edits.copy(claim, copy -> copy.getMetadata().getFinalizers().clear())));
+        kubernetes
+                .list(Kind.CLAIM)
+                .forEach(claim -> kubernetes.write(Edits.copy(
+                        claim, copy -> copy.getMetadata().getFinalizers().clear())));
         CommandRun done = CommandRun.of(finish);
         assertThat(done.exitCode()).as(done::toString).isZero();
 
         assertThat(kubernetes.list(Kind.STATEFUL_SET)).isEmpty();
         assertThat(kubernetes.list(Kind.BUDGET)).isEmpty();
-        assertThat(kubernetes.list(Kind.CLAIM)).hasSize(3).allMatch(claim -> Metadata.name(claim).startsWith("data-"));
+        assertThat(kubernetes.list(Kind.CLAIM)).hasSize(3).allMatch(claim -> Metadata.name(claim)
+                .startsWith("data-"));
         assertThat(kubernetes.list(Kind.SERVICE)).hasSize(2);
         assertThat(kubernetes.helmRecords("logs")).isEmpty();
         assertThat(kubernetes.helmRecords("other")).hasSize(1);
@@ -217,7 +233,8 @@ class TakeoverApiServerTest {
         chart.forwards();
         World eck = FinishTest.takenOver(Fixture.ECK);
         String used = "shop-es-transport-certs-public";
-        eck.api.edit(Kind.CLUSTER, "shop", json -> json.withObject("/spec/http/tls").put("secretName", used));
+        eck.api.edit(
+                Kind.CLUSTER, "shop", json -> json.withObject("/spec/http/tls").put("secretName", used));
         eck.run(Mode.RUN, Goal.FINISH);
         String credentials = "elasticsearch-master-credentials";
         kubernetes.write(Data.newSecret(credentials, Map.of()));
@@ -226,10 +243,15 @@ class TakeoverApiServerTest {
         for (String command : Pasted.commands(chart.output() + eck.output())) {
             List<String> words = new ArrayList<>(Pasted.calls(command).getLast());
             words.set(words.indexOf(Fixture.NAMESPACE), namespace);
-            assertThat(server.kubectl(words.stream().skip(1).toArray(String[]::new)).exitCode()).as(command).isZero();
+            assertThat(server.kubectl(words.stream().skip(1).toArray(String[]::new))
+                            .exitCode())
+                    .as(command)
+                    .isZero();
         }
-        assertThat(Data.text(kubernetes.get(Kind.SECRET, credentials).orElseThrow(), "password")).contains(Pasted.PASSWORD_OF_PODS);
-        assertThat(Metadata.labels(kubernetes.get(Kind.SECRET, used).orElseThrow()).keySet())
+        assertThat(Data.text(kubernetes.get(Kind.SECRET, credentials).orElseThrow(), "password"))
+                .contains(Pasted.PASSWORD_OF_PODS);
+        assertThat(Metadata.labels(kubernetes.get(Kind.SECRET, used).orElseThrow())
+                        .keySet())
                 .isNotEmpty()
                 .doesNotContainAnyElementsOf(Cleanup.OWNER_LABELS_OF_ECK);
     }

@@ -25,8 +25,10 @@ class WaitsTest {
     /** Keeps the first new pod in this status. */
     private void holdNewPod(String status) {
         world.nodes.newNodesJoin = false;
-        world.api.beforeRead = () -> world.api.find(Kind.POD, NEW_POD).ifPresent(pod -> world.api.put(
-                pod.with(json -> json.withObject("/status").setAll(Json.readYaml(status).orElseThrow()))));
+        world.api.beforeRead = () -> world.api
+                .find(Kind.POD, NEW_POD)
+                .ifPresent(pod -> world.api.put(pod.with(json ->
+                        json.withObject("/status").setAll(Json.readYaml(status).orElseThrow()))));
     }
 
     @Test
@@ -42,13 +44,16 @@ class WaitsTest {
     void probeOfStartingPod() {
         world.nodes.newNodesJoin = false;
         world.api.warnings.put("Pod " + NEW_POD, "Unhealthy, Readiness probe failed");
-        assertThat(lastWords()).contains("to join the cluster: its log says why").doesNotContain("Unhealthy");
+        assertThat(lastWords())
+                .contains("to join the cluster: its log says why")
+                .doesNotContain("Unhealthy");
     }
 
     @Test
     @DisplayName("a container that waits shows why")
     void containerWaits() {
-        holdNewPod("{phase: Pending, containerStatuses: [{name: c, state: {waiting: {reason: CreateContainerConfigError, message: no Secret}}}]}");
+        holdNewPod(
+                "{phase: Pending, containerStatuses: [{name: c, state: {waiting: {reason: CreateContainerConfigError, message: no Secret}}}]}");
         assertThat(lastWords()).contains("CreateContainerConfigError, no Secret");
     }
 
@@ -83,6 +88,9 @@ class WaitsTest {
         assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
 
         assertThat(Pasted.commands(world.output())).hasSizeGreaterThanOrEqualTo(8);
-        Pasted.assertAllWork(world.output(), Stream.concat(Stream.of("-n", Fixture.NAMESPACE), connection.stream()).toList());
+        Pasted.assertAllWork(
+                world.output(),
+                Stream.concat(Stream.of("-n", Fixture.NAMESPACE), connection.stream())
+                        .toList());
     }
 }

@@ -77,9 +77,12 @@ class WhatComesAlongTest {
                                 "shop-es-xpack-file-realm",
                                 "service_tokens",
                                 "elastic/kibana/kb:hash\nelastic/fleet-server/one:hash\n")),
-                change(eck, "ElasticsearchAutoscaler more no longer", world -> world.api.put(StoredObject.of(
-                                Kind.ECK_AUTOSCALER, "more", Map.of())
-                        .with(json -> json.withObject("/spec/elasticsearchRef").put("name", "shop")))),
+                change(
+                        eck,
+                        "ElasticsearchAutoscaler more no longer",
+                        world -> world.api.put(StoredObject.of(Kind.ECK_AUTOSCALER, "more", Map.of())
+                                .with(json -> json.withObject("/spec/elasticsearchRef")
+                                        .put("name", "shop")))),
                 change(
                         eck,
                         "remote clusters eu/archive stop",
@@ -102,10 +105,10 @@ class WhatComesAlongTest {
                 change(
                         eck,
                         "the operator adds no Beats",
-                        world -> world.api.edit(Kind.ECK, "shop", json -> json.withArray(
-                                        "/spec/monitoring/metrics/elasticsearchRefs")
-                                .addObject()
-                                .put("name", "monitor"))),
+                        world -> world.api.edit(
+                                Kind.ECK, "shop", json -> json.withArray("/spec/monitoring/metrics/elasticsearchRefs")
+                                        .addObject()
+                                        .put("name", "monitor"))),
                 change(
                         eck,
                         "the port for cross-cluster API keys is not opened",
@@ -122,14 +125,16 @@ class WhatComesAlongTest {
                 obstacle(
                         eck,
                         "A StackConfigPolicy gives config",
-                        world -> put(world, "shop-es-policy-config", "elasticsearch.json", "{\"a\":\"never-printed\"}")),
+                        world ->
+                                put(world, "shop-es-policy-config", "elasticsearch.json", "{\"a\":\"never-printed\"}")),
                 obstacle(
                         eck,
                         "secretMounts or secureSettings",
                         world -> world.api.put(world.api
                                 .require(Kind.SECRET, "shop-es-file-settings")
                                 .withAnnotation(
-                                        "policy.k8s.elastic.co/secure-settings-secrets", "[{\"secretName\":\"s3\"}]"))));
+                                        "policy.k8s.elastic.co/secure-settings-secrets",
+                                        "[{\"secretName\":\"s3\"}]"))));
     }
 
     static Stream<Case> ofCharts() {
@@ -226,7 +231,10 @@ class WhatComesAlongTest {
     void renamedRealm() {
         ObjectNode resource = printed(world(Fixture.ECK));
         resource.withObject("/spec")
-                .set("config", Json.readYaml("xpack.security.authc.realms: {native.mine.order: 0}").orElseThrow());
+                .set(
+                        "config",
+                        Json.readYaml("xpack.security.authc.realms: {native.mine.order: 0}")
+                                .orElseThrow());
         World world = given(resource, new KeyOwner("native1", "ann", 1));
 
         assertThat(printed(world).toString()).doesNotContain("native1");
@@ -282,7 +290,8 @@ class WhatComesAlongTest {
         assertThat(Json.texts(world.api.require(Kind.SECRET, ofClients).at("/metadata/annotations")))
                 .containsEntry(Labels.AUTHORITIES_OF, cluster.name());
         assertThat(world.output())
-                .contains("it ends on " + Fixture.START.plus(Duration.ofDays(100)), "lacks the name of the new Service");
+                .contains(
+                        "it ends on " + Fixture.START.plus(Duration.ofDays(100)), "lacks the name of the new Service");
         Pasted.assertAllWork(world.output(), List.of("-n", Fixture.NAMESPACE));
     }
 

@@ -64,7 +64,8 @@ final class World implements Time {
         this.fixture = fixture;
         this.nodes = new FakeNodes(api, fixture);
         this.random = new Random(seed);
-        this.choices = new Choices(fullStop, false, true, false, Optional.empty(), Optional.empty(), Optional.empty(), false, List.of());
+        this.choices = new Choices(
+                fullStop, false, true, false, Optional.empty(), Optional.empty(), Optional.empty(), false, List.of());
         install();
         staysAvailable = !fullStop;
         api.beforeRead = () -> {
@@ -190,7 +191,8 @@ final class World implements Time {
 
     ExitCode run(Mode mode, Goal goal) {
         PrintStream out = new PrintStream(printed, true, UTF_8);
-        TakeoverRequest request = new TakeoverRequest(source, mode, goal, gitOpsRemoved, Duration.ofMinutes(1), choices, commands)
+        TakeoverRequest request = new TakeoverRequest(
+                        source, mode, goal, gitOpsRemoved, Duration.ofMinutes(1), choices, commands)
                 .inNamespace(Fixture.NAMESPACE);
         try {
             return new Takeover(new Observer(api, this::connect), this, request, out, out).run();

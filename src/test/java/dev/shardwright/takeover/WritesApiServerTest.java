@@ -43,11 +43,15 @@ class WritesApiServerTest {
     Path folder;
 
     /** The object is created and read with kubectl, so the library has no part in the comparison. */
-    private <T extends HasMetadata> void check(Kind<T> kind, String yaml, UnaryOperator<T> change, Consumer<ObjectNode> expected)
-            throws IOException {
+    private <T extends HasMetadata> void check(
+            Kind<T> kind, String yaml, UnaryOperator<T> change, Consumer<ObjectNode> expected) throws IOException {
         ObjectNode manifest = StoredObject.of(kind, name, Map.of("a", "b")).json();
         manifest.setAll(Json.readYaml(yaml).orElseThrow());
-        kubectl("create", "-f", Files.writeString(folder.resolve("object.json"), manifest.toString()).toString());
+        kubectl(
+                "create",
+                "-f",
+                Files.writeString(folder.resolve("object.json"), manifest.toString())
+                        .toString());
         ObjectNode wanted = stored(kind);
         expected.accept(wanted);
         kubernetes.write(change.apply(kubernetes.get(kind, name).orElseThrow()));
@@ -55,13 +59,15 @@ class WritesApiServerTest {
     }
 
     private ObjectNode stored(Kind<?> kind) {
-        ObjectNode json = Json.read(kubectl("get", kind.resource(), name, "-o", "json"), ObjectNode.class).orElseThrow();
+        ObjectNode json = Json.read(kubectl("get", kind.resource(), name, "-o", "json"), ObjectNode.class)
+                .orElseThrow();
         json.withObject("/metadata").remove(List.of("resourceVersion", "generation"));
         return json;
     }
 
     private String kubectl(String... arguments) {
-        var result = server.kubectl(Stream.concat(Stream.of("-n", name), Stream.of(arguments)).toArray(String[]::new));
+        var result = server.kubectl(
+                Stream.concat(Stream.of("-n", name), Stream.of(arguments)).toArray(String[]::new));
         assertThat(result.exitCode()).as(result.output()).isZero();
         return result.output();
     }
@@ -71,7 +77,8 @@ class WritesApiServerTest {
     void statefulSet() throws IOException {
         check(
                 Kind.STATEFUL_SET,
-                "spec: {replicas: 3, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: " + POD_SPEC + "}}",
+                "spec: {replicas: 3, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: "
+                        + POD_SPEC + "}}",
                 set -> Edits.copy(set, copy -> copy.getSpec().setReplicas(0)),
                 json -> json.withObject("/spec").put("replicas", 0));
     }
@@ -147,7 +154,9 @@ class WritesApiServerTest {
                   - {name: all, replicas: 1, roles: [master, data], heap: 400m, storage: {size: 1Gi}, config: {},
                      podTemplate: {spec: {tolerations: [], securityContext: null}}}
                 """,
-                cluster -> cluster.withSpec(cluster.getSpec().withPools(pool -> NodePoolBuilder.builder(pool).replicas(2).build())),
+                cluster -> cluster.withSpec(cluster.getSpec()
+                        .withPools(pool ->
+                                NodePoolBuilder.builder(pool).replicas(2).build())),
                 json -> json.withObject("/spec/nodePools/0").put("replicas", 2));
     }
 

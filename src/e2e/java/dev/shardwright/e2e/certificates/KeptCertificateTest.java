@@ -40,7 +40,8 @@ class KeptCertificateTest {
         operator.awaitReady();
         home = namespaces.open("kept");
         List<String> names = List.of("old", "old." + home.name(), "old." + home.name() + ".svc");
-        CompanyAuthority root = CompanyAuthority.root("old", "RSA", Instant.now().plus(Duration.ofDays(20)));
+        CompanyAuthority root =
+                CompanyAuthority.root("old", "RSA", Instant.now().plus(Duration.ofDays(20)));
         CompanyAuthority server = root.issuesServer(names, Instant.now().plus(Duration.ofDays(300)), Map.of());
         home.applySecret("kept", server.secret(root));
         ofOldOwner("chart", "kubernetes.io/tls", server.secret(root));
@@ -56,7 +57,8 @@ class KeptCertificateTest {
                   selector: {shardwright.dev/cluster: single}
                   ports: [{port: 9200}]
                 """);
-        Resources users = new Resources(home).apply("ElasticUser", "app", "clusterRef: {name: single}\nroles: [viewer]");
+        Resources users =
+                new Resources(home).apply("ElasticUser", "app", "clusterRef: {name: single}\nroles: [viewer]");
         Cluster cluster = home.apply(ClusterManifest.load("single")
                 .put("/http/tls", "{secretName: kept, subjectAltNames: " + names + ", trustSecrets: [public, chart]}"));
         users.await(ElasticUser.class, "app", "Ready", "True", "Available", SOON);

@@ -58,7 +58,9 @@ public final class HttpTrace {
                         .getLog()
                         .lines())
                 // The log can begin up to a second before the requested time.
-                .filter(line -> line.contains("received request") && time(line).isAfter(from) && !time(line).isAfter(to))
+                .filter(line -> line.contains("received request")
+                        && time(line).isAfter(from)
+                        && !time(line).isAfter(to))
                 .map(REQUEST::matcher)
                 .filter(Matcher::find);
     }

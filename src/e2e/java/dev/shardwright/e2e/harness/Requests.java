@@ -19,7 +19,14 @@ public record Requests(List<Request> all) {
 
     /** One request. {@code pod} is the pod whose service account token it used, or empty for other clients. */
     public record Request(
-            Instant at, String verb, String resource, String namespace, String name, int code, String pod, boolean dryRun) {}
+            Instant at,
+            String verb,
+            String resource,
+            String namespace,
+            String name,
+            int code,
+            String pod,
+            boolean dryRun) {}
 
     /** Write requests, except those for leader election. */
     public Requests writes() {

@@ -210,9 +210,7 @@ public final class SourceCluster implements AutoCloseable {
     }
 
     private PodHttp http(String user, String password) {
-        return source.hasSecurity()
-                ? new PodHttp(namespace, user, password, authority())
-                : PodHttp.plain(namespace);
+        return source.hasSecurity() ? new PodHttp(namespace, user, password, authority()) : PodHttp.plain(namespace);
     }
 
     List<PersistentVolumeClaim> claims() {

@@ -35,11 +35,9 @@ public final class SourceKibana implements KibanaApi {
 
     @Override
     public JsonNode send(String method, String path, String body) {
-        return Serialization.unmarshal(
-                client.shell("""
+        return Serialization.unmarshal(client.shell("""
                         curl -sS --max-time 30 --cacert /tmp/kibana-ca --user 'elastic:%s' -X %s \\
                           -H 'kbn-xsrf: true' -H 'Content-Type: application/json' -d '%s' %s%s
-                        """.formatted(password, method, body, url, path)),
-                JsonNode.class);
+                        """.formatted(password, method, body, url, path)), JsonNode.class);
     }
 }

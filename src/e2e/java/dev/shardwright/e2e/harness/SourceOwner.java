@@ -19,7 +19,9 @@ interface SourceOwner {
         if (source == Source.ELASTIC_CHART && !ELASTIC_CHARTS.isEmpty()) {
             return new RealCharts(Path.of(ELASTIC_CHARTS), namespace, values);
         }
-        return source == Source.ECK ? new EckManifests(namespace, values) : new ChartManifests(source, namespace, values);
+        return source == Source.ECK
+                ? new EckManifests(namespace, values)
+                : new ChartManifests(source, namespace, values);
     }
 
     /** What it is, for the output of the test. */

@@ -41,9 +41,11 @@ public record TakeoverProcess(TestNamespace namespace, List<String> usual) {
                 .lines()
                 .filter(line -> line.startsWith("  ") && line.contains(text))
                 .toList();
-        assertThat(commands).as("commands with " + text + " in " + printed.output()).hasSize(1);
-        String function = PROGRAM + "() { " + program().stream().map(CommandLines::quoted).collect(joining(" "))
-                + " \"$@\"; }\n";
+        assertThat(commands)
+                .as("commands with " + text + " in " + printed.output())
+                .hasSize(1);
+        String function =
+                PROGRAM + "() { " + program().stream().map(CommandLines::quoted).collect(joining(" ")) + " \"$@\"; }\n";
         return succeeded(execute(List.of("bash", "-ec", function + commands.getFirst()), Optional.empty()));
     }
 

@@ -42,7 +42,8 @@ class PreviewComesTrueTest {
         extra.putArray("roles").add("data");
         manifest.pools().add(extra);
     });
-    private static final ClusterManifest CHANGED = TWO.putInPool("extra", "config", "{thread_pool.write.queue_size: 500}");
+    private static final ClusterManifest CHANGED =
+            TWO.putInPool("extra", "config", "{thread_pool.write.queue_size: 500}");
     private static final String USERS = """
             apiVersion: v1
             kind: ServiceAccount
@@ -78,7 +79,8 @@ class PreviewComesTrueTest {
         namespace = namespaces.open("preview");
         namespace.apply(USERS.formatted("editor", "edit", ""));
         namespace.apply(USERS.formatted("viewer", "view", ""));
-        namespace.apply(USERS.formatted("no-forward", "view", ", {apiGroups: [''], resources: [secrets], verbs: [get]}"));
+        namespace.apply(
+                USERS.formatted("no-forward", "view", ", {apiGroups: [''], resources: [secrets], verbs: [get]}"));
         cluster = namespace.apply(ONE).awaitGreen();
 
         assertThat(preview("editor", ONE).pools()).isEmpty();
@@ -97,7 +99,10 @@ class PreviewComesTrueTest {
         cluster.elastic().index("logs", 100);
 
         ResourceReport blocked = preview("editor", CHANGED);
-        assertThat(blocked.blocked()).singleElement().asString().contains("single-extra-0 (OnlyCopyOfShard)", "logs[0]");
+        assertThat(blocked.blocked())
+                .singleElement()
+                .asString()
+                .contains("single-extra-0 (OnlyCopyOfShard)", "logs[0]");
         assertUnchecked("viewer", "you may not get secrets");
         assertUnchecked("no-forward", "pods/portforward");
 
@@ -152,7 +157,8 @@ class PreviewComesTrueTest {
         List<String> happened = Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
                 .filter(node -> !Objects.equals(before.get(node), after.get(node)))
-                .map(node -> (!before.containsKey(node) ? "ADD " : after.containsKey(node) ? "RESTART " : "REMOVE ") + node)
+                .map(node ->
+                        (!before.containsKey(node) ? "ADD " : after.containsKey(node) ? "RESTART " : "REMOVE ") + node)
                 .toList();
         assertThat(named(report)).isEqualTo(happened).containsExactly(expected);
     }
@@ -181,7 +187,8 @@ class PreviewComesTrueTest {
                 .withKubernetesSerialization(ClientJson.serialization())
                 .build();
         try (LiveCluster live = new LiveCluster(client, namespace.name())) {
-            ResourceReport report = live.compare(Manifest.allIn(Documents.parse(manifest.yaml()).list(), namespace.name()))
+            ResourceReport report = live.compare(
+                            Manifest.allIn(Documents.parse(manifest.yaml()).list(), namespace.name()))
                     .getFirst();
             Console.print("  preview as " + user + ": " + report);
             return report;

@@ -52,7 +52,13 @@ class BrokenRemovedPoolTest {
 
         assertThat(podNames(cluster)).containsExactly("single-new-0");
         assertThat(cluster.elastic().count("books")).isEqualTo(DOCUMENTS);
-        assertThat(namespace.client().v1().events().inNamespace(namespace.name()).list().getItems())
+        assertThat(namespace
+                        .client()
+                        .v1()
+                        .events()
+                        .inNamespace(namespace.name())
+                        .list()
+                        .getItems())
                 .filteredOn(event -> event.getReason().equals("RestartingNodes"))
                 .singleElement()
                 .satisfies(event -> assertThat(event.getMessage()).contains("spec.config[no.such.setting]"));

@@ -75,15 +75,17 @@ class MistakesStopNoNodeTest {
     private static Condition makeAndAwaitReport(StartMistake mistake, Cluster cluster) {
         ClusterManifest wrong = mistake.make(cluster.namespace(), SINGLE, "node");
         // The API server enforces a quota only after its controller has counted the pods.
-        Waiting.until("the quotas to be counted", TIMEOUT, cluster::progress, () -> cluster.namespace()
-                .client()
-                .resourceQuotas()
-                .inNamespace(cluster.namespace().name())
-                .list()
-                .getItems()
-                .stream()
-                .allMatch(quota ->
-                        quota.getStatus() != null && !quota.getStatus().getUsed().isEmpty()));
+        Waiting.until(
+                "the quotas to be counted", TIMEOUT, cluster::progress, () -> cluster
+                        .namespace()
+                        .client()
+                        .resourceQuotas()
+                        .inNamespace(cluster.namespace().name())
+                        .list()
+                        .getItems()
+                        .stream()
+                        .allMatch(quota -> quota.getStatus() != null
+                                && !quota.getStatus().getUsed().isEmpty()));
         cluster.namespace().apply(wrong);
         return cluster.await("Stalled", "True", TIMEOUT);
     }

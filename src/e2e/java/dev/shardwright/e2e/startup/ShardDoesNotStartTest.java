@@ -61,7 +61,9 @@ class ShardDoesNotStartTest {
         cluster.awaitSettled(A_FEW_NODES).elastic().awaitGreen(nodes, A_FEW_NODES);
 
         assertThat(cluster.elastic().count("books")).isEqualTo(DOCUMENTS);
-        assertThat(cluster.incarnations().values()).filteredOn(before::containsValue).hasSize(nodes - 1);
+        assertThat(cluster.incarnations().values())
+                .filteredOn(before::containsValue)
+                .hasSize(nodes - 1);
         namespace.delete();
     }
 

@@ -157,7 +157,9 @@ public record StartMistake(
     /** All of them. To test only some, set the system property mistake to a regular expression. */
     static List<StartMistake> selected() {
         Pattern only = Pattern.compile(System.getProperty("mistake", ""));
-        return ALL.stream().filter(mistake -> only.matcher(mistake.name()).find()).toList();
+        return ALL.stream()
+                .filter(mistake -> only.matcher(mistake.name()).find())
+                .toList();
     }
 
     /** Prepares the namespace, and returns the manifest with the mistake in this pool. */

@@ -43,7 +43,8 @@ class TrialTest {
         ClusterManifest single = ClusterManifest.load("single").withVersion(AVAILABLE.major(major));
         Cluster cluster = namespace.apply(single).awaitGreen();
         Map<String, String> before = cluster.incarnations();
-        String image = cluster.pods().getFirst().getSpec().getContainers().getFirst().getImage();
+        String image =
+                cluster.pods().getFirst().getSpec().getContainers().getFirst().getImage();
         namespace.applySecret("java", Map.of("options", "-XX:+NoSuchOption"));
 
         namespace.apply(single.putInPool("node", "podTemplate", OPTIONS.formatted(image)));

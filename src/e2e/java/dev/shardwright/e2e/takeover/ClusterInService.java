@@ -66,7 +66,9 @@ record ClusterInService(
                         .sorted()
                         .toList(),
                 "API keys",
-                source.hasSecurity() ? api.get("/_security/api_key?name=shipping").findValuesAsText("id") : List.of());
+                source.hasSecurity()
+                        ? api.get("/_security/api_key?name=shipping").findValuesAsText("id")
+                        : List.of());
     }
 
     /** The ElasticCluster that the command has created. */
@@ -107,11 +109,19 @@ record ClusterInService(
                         client.apps().statefulSets().inNamespace(name).list(),
                         client.apps().deployments().inNamespace(name).list(),
                         client.persistentVolumeClaims().inNamespace(name).list(),
-                        client.policy().v1().podDisruptionBudget().inNamespace(name).list(),
+                        client.policy()
+                                .v1()
+                                .podDisruptionBudget()
+                                .inNamespace(name)
+                                .list(),
                         client.pods().inNamespace(name).list(),
-                        client.secrets().inNamespace(name).withLabel("owner", "helm").list())
+                        client.secrets()
+                                .inNamespace(name)
+                                .withLabel("owner", "helm")
+                                .list())
                 .<HasMetadata>flatMap(list -> list.getItems().stream())
-                .filter(object -> !"shardwright".equals(object.getMetadata().getLabels().get("app.kubernetes.io/managed-by")))
+                .filter(object ->
+                        !"shardwright".equals(object.getMetadata().getLabels().get("app.kubernetes.io/managed-by")))
                 .map(object -> object.getKind() + " " + object.getMetadata().getName())
                 .filter(title -> !title.equals("Pod application"))
                 .toList();

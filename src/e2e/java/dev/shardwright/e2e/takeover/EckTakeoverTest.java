@@ -61,7 +61,8 @@ class EckTakeoverTest {
             try (Elastic api = old.elastic()) {
                 before.assertUnchanged(api);
                 before.assertNoShardCopied(api);
-                assertThat(api.refusal("GET", "/_internal/desired_nodes/_latest", null)).contains("404");
+                assertThat(api.refusal("GET", "/_internal/desired_nodes/_latest", null))
+                        .contains("404");
             }
             before.assertLogsIn("reporter", SourceCluster.REPORTER_PASSWORD);
             surroundings.assertCameAlong(cluster);

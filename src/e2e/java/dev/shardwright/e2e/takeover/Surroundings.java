@@ -38,8 +38,7 @@ record Surroundings(SourceKibana kibana, String connector, OwnKey key) {
         Resources resources = new Resources(cluster.namespace());
         List<Kibana> kibanas = resources.all(Kibana.class);
         assertThat(kibanas).hasSize(1);
-        new KibanaResource(cluster, kibanas.getFirst().getMetadata().getName())
-                .awaitReady();
+        new KibanaResource(cluster, kibanas.getFirst().getMetadata().getName()).awaitReady();
         assertThat(kibana.runsConnector(connector))
                 .as("the connector runs at the old address")
                 .isTrue();

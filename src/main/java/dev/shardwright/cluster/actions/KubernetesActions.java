@@ -1,10 +1,14 @@
 package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.plan.Trials;
 import dev.shardwright.cluster.resources.RestartRequest;
+import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -30,10 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import dev.shardwright.api.NodePool;
-import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.Trials;
-import dev.shardwright.cluster.resources.Revision;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +83,11 @@ public final class KubernetesActions {
         Function<NodePool, Revision> wanted = pool -> revisions.computeIfAbsent(
                 pool.name(),
                 name -> Revision.of(
-                        cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)));
+                        cluster,
+                        pool,
+                        seen.secureSettings(),
+                        registry,
+                        hash -> seen.frozenTemplate(cluster, name, hash)));
         return new TrialRunner(api, caches, cluster, seen, wanted).run(trials);
     }
 

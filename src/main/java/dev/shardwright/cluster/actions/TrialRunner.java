@@ -39,7 +39,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -60,7 +59,6 @@ final class TrialRunner {
     private final ElasticCluster cluster;
     private final Observation seen;
     private final Function<NodePool, Revision> revisions;
-    
 
     /** @param revisions gives the revision that the spec requires for a pool */
     TrialRunner(
@@ -74,7 +72,6 @@ final class TrialRunner {
         this.cluster = cluster;
         this.seen = seen;
         this.revisions = revisions;
-        
     }
 
     /** A pod is deleted only after its result was stored. Returns the request that failed. */
@@ -121,7 +118,9 @@ final class TrialRunner {
             Optional<String> obstacle = create(pool);
             if (obstacle.isPresent()) {
                 finish(pool, start, State.Skipped, obstacle.get());
-            } else if (lastResult(pool, start).filter(last -> !last.hasFailedInPod()).isPresent()) {
+            } else if (lastResult(pool, start)
+                    .filter(last -> !last.hasFailedInPod())
+                    .isPresent()) {
                 store(pool, start.before().withoutResult());
             }
         }
@@ -135,14 +134,19 @@ final class TrialRunner {
             return Optional.of("each pod needs " + need.get());
         }
         Pod trial = TrialPod.of(
-                cluster, pool, node, new TrialPod.Circumstances(selectorKeys(), mayHaveOtherVersion(pool), inputs(node)));
+                cluster,
+                pool,
+                node,
+                new TrialPod.Circumstances(selectorKeys(), mayHaveOtherVersion(pool), inputs(node)));
         try {
             caches.remember(Pod.class, api.create(trial), Optional.empty());
             LOG.info("created {} in {}", Names.withKind(trial), namespace());
             return Optional.empty();
         } catch (KubernetesClientException e) {
-            if (ApiErrors.isConflict(e) && api.read(trial).filter(pod -> !TrialPod.is(pod)).isPresent()) {
-                return Optional.of("another pod has the name " + trial.getMetadata().getName());
+            if (ApiErrors.isConflict(e)
+                    && api.read(trial).filter(pod -> !TrialPod.is(pod)).isPresent()) {
+                return Optional.of(
+                        "another pod has the name " + trial.getMetadata().getName());
             }
             if (!Rejection.is(e)) {
                 throw e;
@@ -157,7 +161,8 @@ final class TrialRunner {
     private void reconsider(NodePool pool, TrialRecord before) {
         if (!inputs(nodePod(pool)).equals(before.last().inputs())) {
             seen.trialPods().stream()
-                    .filter(pod -> pod.getMetadata().getUid().equals(before.last().pod()))
+                    .filter(pod ->
+                            pod.getMetadata().getUid().equals(before.last().pod()))
                     .forEach(this::delete);
             store(pool, before.withoutResult());
         }
@@ -297,8 +302,10 @@ final class TrialRunner {
         if (!Names.canExist(name)) {
             return Optional.empty();
         }
-        empty.setMetadata(
-                new ObjectMetaBuilder().withNamespace(namespace()).withName(name).build());
+        empty.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(namespace())
+                .withName(name)
+                .build());
         return api.read(empty);
     }
 

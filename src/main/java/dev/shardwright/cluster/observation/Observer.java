@@ -46,7 +46,8 @@ public final class Observer {
         List<Pod> labelled = children.list(Pod.class, cluster);
         List<Pod> trialPods = labelled.stream()
                 .filter(TrialPod::is)
-                .filter(p -> Ownership.by(cluster, p) || p.getMetadata().getOwnerReferences().isEmpty())
+                .filter(p -> Ownership.by(cluster, p)
+                        || p.getMetadata().getOwnerReferences().isEmpty())
                 .toList();
         List<Pod> pods = labelled.stream()
                 .filter(p -> p.getMetadata().getOwnerReferences().stream().anyMatch(o -> sets.contains(o.getUid()))
@@ -74,7 +75,8 @@ public final class Observer {
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
                 externalState.upgrade(cluster),
-                externalState.events(Stream.of(pods, trialPods, claims).<HasMetadata>flatMap(List::stream)
+                externalState.events(Stream.of(pods, trialPods, claims)
+                        .<HasMetadata>flatMap(List::stream)
                         .toList()));
     }
 
@@ -138,6 +140,7 @@ public final class Observer {
     private static boolean isTerminating(PersistentVolumeClaim claim, Set<String> statefulSets) {
         return VolumeClaims.isDeleted(claim)
                 || claim.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(o -> Ownership.isKind(o, "apps", "StatefulSet") && !statefulSets.contains(o.getUid()));
+                        .anyMatch(
+                                o -> Ownership.isKind(o, "apps", "StatefulSet") && !statefulSets.contains(o.getUid()));
     }
 }

@@ -42,10 +42,12 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
             return new TrialVerdict(State.Passed, "Elasticsearch has started in the trial pod", false);
         }
         if (lacksRoomOnItsHost(pod)) {
-            return skipped("the host of the trial pod has no room for it: " + pod.getStatus().getMessage());
+            return skipped("the host of the trial pod has no room for it: "
+                    + pod.getStatus().getMessage());
         }
         for (ContainerStatus container : tried(pod)) {
-            Optional<ContainerStateTerminated> end = Optional.ofNullable(container.getState().getTerminated());
+            Optional<ContainerStateTerminated> end =
+                    Optional.ofNullable(container.getState().getTerminated());
             if (end.isPresent() && lackedMemoryOfNode(pod, container.getName(), end.get())) {
                 return skipped("container " + container.getName() + " needs more memory than a trial pod has");
             }
@@ -77,7 +79,8 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
             String cause = "Elasticsearch has not started within " + TrialPod.LIMIT.toMinutes() + " minutes";
             return failed(
                     pod,
-                    Advice.join(cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)));
+                    Advice.join(
+                            cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)));
         }
         return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
     }

@@ -32,9 +32,8 @@ final class WaitingShard {
         if (!copy.equals(waiting)) {
             waiting = copy;
             explanation = Optional.empty();
-            boolean isMissing =
-                    copy.filter(c -> (c.primary() && c.node().isEmpty()) || hasFailed(c))
-                            .isPresent();
+            boolean isMissing = copy.filter(c -> (c.primary() && c.node().isEmpty()) || hasFailed(c))
+                    .isPresent();
             due = isMissing ? details.at() : details.at().plus(INTERVAL);
         }
         if (copy.isPresent() && !details.at().isBefore(due)) {
@@ -73,7 +72,9 @@ final class WaitingShard {
                 .findFirst()
                 .or(() -> leaving.stream().findFirst().filter(first -> leaving.stream()
                         .noneMatch(ShardCopy::isMoving)))
-                .or(() -> unassigned.stream().filter(copy -> dataNodes > 1).min(failedFirst.thenComparing(placeableFirst)))
+                .or(() -> unassigned.stream()
+                        .filter(copy -> dataNodes > 1)
+                        .min(failedFirst.thenComparing(placeableFirst)))
                 .map(copy -> new ShardCopy(
                         copy.index(),
                         copy.shard(),

@@ -44,8 +44,10 @@ final class DamageRule {
      * fails again, its failure is newer than the pod, so this happens once for each pod.
      */
     static List<ElasticsearchStep> retry(PlanContext s) {
-        boolean isDue = s.nodes().stream().filter(NodeView::isUp).anyMatch(node -> s.shards().missingFrom(node.name()).stream()
-                .anyMatch(copy -> hasFailedInEarlierPod(copy, node)));
+        boolean isDue = s.nodes().stream()
+                .filter(NodeView::isUp)
+                .anyMatch(node -> s.shards().missingFrom(node.name()).stream()
+                        .anyMatch(copy -> hasFailedInEarlierPod(copy, node)));
         return isDue ? List.of(new ElasticsearchStep.RetryFailedShards()) : List.of();
     }
 

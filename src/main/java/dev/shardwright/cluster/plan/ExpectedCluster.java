@@ -52,7 +52,9 @@ final class ExpectedCluster {
         List<ShardCopy> waiting = shards.details().table().notStarted();
         first.with(Intent.Remove)
                 .filter(node -> node.holdsShards() && !first.isDraining(node) && !waiting.isEmpty())
-                .filter(node -> node.pod().filter(pod -> !StuckPods.isLate(pod, first.now())).isPresent())
+                .filter(node -> node.pod()
+                        .filter(pod -> !StuckPods.isLate(pod, first.now()))
+                        .isPresent())
                 .findFirst()
                 .ifPresent(node -> unknown.add("whether " + node.name() + ", which has just started, gets "
                         + RemovalRules.describe(waiting) + " before its drain, and whether these can leave it again"));
@@ -214,7 +216,8 @@ final class ExpectedCluster {
             });
         }
         for (String name : first.details().settings().awareness()) {
-            boolean isGuess = !attributes.containsKey(name) && attributes.computeIfAbsent(name, this::rarestValue) != null;
+            boolean isGuess =
+                    !attributes.containsKey(name) && attributes.computeIfAbsent(name, this::rarestValue) != null;
             if (isGuess && pool.holdsShards() && first.with(Intent.Remove).anyMatch(NodeView::holdsShards)) {
                 unknown.add("whether allocation awareness lets the shards move to the new nodes: their " + name
                         + " is not known yet");

@@ -96,7 +96,8 @@ final class ExpectedShards {
         List<NodeView> others = s.nodes().stream()
                 .filter(n -> !n.equals(node) && n.holdsShards() && n.isUp() && disks.containsKey(n.name()))
                 .toList();
-        List<List<String>> tiers = s.tierRemoval().rolesWhileDraining(s.with(Intent.Remove).toList());
+        List<List<String>> tiers =
+                s.tierRemoval().rolesWhileDraining(s.with(Intent.Remove).toList());
         Comparator<NodeView> bestFirst = Comparator.comparing((NodeView n) -> n.is(Intent.Remove))
                 .thenComparing(n -> -disks.get(n.name()).available());
         List<ShardCopy> copies = new ArrayList<>(

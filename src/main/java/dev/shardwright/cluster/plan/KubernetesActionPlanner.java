@@ -156,9 +156,8 @@ final class KubernetesActionPlanner {
         Set<String> used = new HashSet<>();
         s.revisions().forEach((pool, digest) -> used.add(Revision.nameOf(cluster, pool, digest)));
         // The StatefulSet of a removed pool that is repaired does not have its new revision yet.
-        PoolSizes.of(s)
-                .forEach(pool -> pool.revision()
-                        .ifPresent(digest -> used.add(Revision.nameOf(cluster, pool.name(), digest))));
+        PoolSizes.of(s).forEach(pool -> pool.revision()
+                .ifPresent(digest -> used.add(Revision.nameOf(cluster, pool.name(), digest))));
         seen.pods()
                 .forEach(p -> used.add(
                         revisionName(cluster, p.getMetadata().getLabels().get(Labels.POOL), p)));

@@ -167,8 +167,7 @@ final class NodeInventory {
     private List<ChangedField> changes(NodePool pool, Pod pod) {
         String digest = Observation.revisionOf(pod);
         return changes.computeIfAbsent(
-                List.of(pool.name(), digest),
-                key -> StoredInputs.find(seen.revisions(), cluster, pool.name(), digest)
+                List.of(pool.name(), digest), key -> StoredInputs.find(seen.revisions(), cluster, pool.name(), digest)
                         .map(before -> PodChanges.between(before, PodInputs.of(cluster, pool, seen.secureSettings())))
                         .orElse(List.of()));
     }

@@ -136,10 +136,8 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
                             DataWouldBeLost -> true;
                     case OtherMasterChanging ->
                         s.nodes().stream()
-                                .anyMatch(n -> n.isMasterEligible()
-                                        && n.hasBeenMember()
-                                        && !n.is(Intent.Remove)
-                                        && !n.isUp());
+                                .anyMatch(n ->
+                                        n.isMasterEligible() && n.hasBeenMember() && !n.is(Intent.Remove) && !n.isUp());
                     case RestartNotRegistered, RemovalNotRegistered ->
                         node.isRegisteredByOthers() || s.details().shutdowns() instanceof Shutdowns.Blocked;
                     default -> false;

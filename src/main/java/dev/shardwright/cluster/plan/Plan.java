@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param bootstrap the state of the cluster formation
  * @param pools the number of nodes that each pool may have now
  * @param nodes one intent for each node
-  * @param trials the trials of changed pod templates
+ * @param trials the trials of changed pod templates
  * @param actions steps after the objects were applied, in order
  * @param elasticsearchSteps changes of the Elasticsearch cluster, in order
  * @param problems why the operator changes nothing; empty if there are none
@@ -126,7 +126,12 @@ public record Plan(
                 .flatMap(n -> n.view().pod().stream())
                 .flatMap(StuckPods::deadlines);
         Stream<Instant> ofTrials = trials.all().stream().flatMap(trial -> trial.deadlines().stream());
-        return Stream.of(refusals, pods, ofTrials, SecureSettingsReload.deadlines(seen), MoveRegistration.deadlines(seen))
+        return Stream.of(
+                        refusals,
+                        pods,
+                        ofTrials,
+                        SecureSettingsReload.deadlines(seen),
+                        MoveRegistration.deadlines(seen))
                 .flatMap(moments -> moments);
     }
 }

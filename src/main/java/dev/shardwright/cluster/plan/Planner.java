@@ -3,9 +3,9 @@ package dev.shardwright.cluster.plan;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
+import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
@@ -115,7 +115,10 @@ public final class Planner {
 
     private static boolean hasTrials(ElasticCluster cluster, BootstrapDecision bootstrap) {
         ElasticClusterSpec spec = cluster.getSpec();
-        return spec.update().trial() != TrialPolicy.Never && bootstrap.isOver() && !spec.hibernate() && !spec.takesOver();
+        return spec.update().trial() != TrialPolicy.Never
+                && bootstrap.isOver()
+                && !spec.hibernate()
+                && !spec.takesOver();
     }
 
     /** Only a complete reading ends a change, because it also shows the capacity of the cluster. */

@@ -92,7 +92,8 @@ public final class PoolSizes {
     }
 
     private static PoolTarget target(String name, Optional<NodePool> pool, int size, PlanContext s) {
-        Optional<String> revision = pool.map(p -> s.revisions().containsKey(name) ? s.revisions().get(name) : RemovedPools.revision(p, s));
+        Optional<String> revision =
+                pool.map(p -> s.revisions().containsKey(name) ? s.revisions().get(name) : RemovedPools.revision(p, s));
         return isHibernating(s)
                 ? new PoolTarget(name, pool, revision, 0, Optional.of(size))
                 : new PoolTarget(name, pool, revision, size, Optional.empty());

@@ -19,9 +19,8 @@ final class RemovedPools {
         if (s.takesOver() || s.nodes().stream().noneMatch(node -> node.pool().equals(pool) && cannotStart(node, s))) {
             return Optional.empty();
         }
-        return stored(pool, s)
-                .map(inputs -> inputs.asPool(size))
-                .filter(earlier -> !revision(earlier, s).equals(current(pool, s)));
+        return stored(pool, s).map(inputs -> inputs.asPool(size)).filter(earlier -> !revision(earlier, s)
+                .equals(current(pool, s)));
     }
 
     static String revision(NodePool pool, PlanContext s) {

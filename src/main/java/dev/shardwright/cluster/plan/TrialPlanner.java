@@ -97,8 +97,8 @@ final class TrialPlanner {
         }
         List<Trial> failed = trials.in(State.Failed);
         if (!failed.isEmpty()) {
-            return Optional.of("the trial of pool " + failed.getFirst().pool().name()
-                    + " has failed, see the condition Stalled");
+            return Optional.of(
+                    "the trial of pool " + failed.getFirst().pool().name() + " has failed, see the condition Stalled");
         }
         Trial running = trials.in(State.Running).getFirst();
         return Optional.of("waits for the trial of pool " + running.pool().name() + ": " + running.message());
@@ -125,7 +125,8 @@ final class TrialPlanner {
     private Trial withPod(Pod pod) {
         TrialVerdict verdict = TrialVerdict.of(pod, seen, now);
         Optional<Result> failure = result.filter(Result::hasFailedInPod);
-        boolean isRecorded = failure.filter(last -> last.pod().equals(pod.getMetadata().getUid()))
+        boolean isRecorded = failure.filter(
+                        last -> last.pod().equals(pod.getMetadata().getUid()))
                 .isPresent();
         if (isRecorded && verdict.state() != State.Passed) {
             if (verdict.state() == State.Running || verdict.staysUseful()) {
@@ -211,7 +212,8 @@ final class TrialPlanner {
         if (node.fails()) {
             return true;
         }
-        if (node.pod().isEmpty() || result.filter(last -> last.state() == State.Failed).isPresent()) {
+        if (node.pod().isEmpty()
+                || result.filter(last -> last.state() == State.Failed).isPresent()) {
             return false;
         }
         return switch (node.condition().state()) {
@@ -249,6 +251,7 @@ final class TrialPlanner {
         return nodes.stream()
                 .filter(node -> node.condition().state() == NodeCondition.State.Member)
                 .map(NodeView::changes)
-                .anyMatch(changes -> changes.size() == 1 && changes.getFirst().path().equals(RESTART_TRIGGER));
+                .anyMatch(changes ->
+                        changes.size() == 1 && changes.getFirst().path().equals(RESTART_TRIGGER));
     }
 }

@@ -59,13 +59,15 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
     public boolean holds(String pool) {
         return !havePassed()
                 && all.stream()
-                        .anyMatch(trial -> trial.keepsTemplate() && trial.pool().name().equals(pool));
+                        .anyMatch(trial ->
+                                trial.keepsTemplate() && trial.pool().name().equals(pool));
     }
 
     /** The pools whose first trial of this template is about to start. */
     public List<NodePool> starting() {
         return in(State.Running).stream()
-                .filter(trial -> trial.step().filter(Step.Start.class::isInstance).isPresent())
+                .filter(trial ->
+                        trial.step().filter(Step.Start.class::isInstance).isPresent())
                 .map(Trial::pool)
                 .toList();
     }

@@ -102,7 +102,8 @@ public final class PodChanges {
     /** Another order or notation is another revision too, although no value differs. */
     private void add(String path, Function<PodInputs, ?> part, List<ChangedField> inside) {
         inside.stream().limit(MOST_IN_FIELD).forEach(found::add);
-        boolean onlyNotation = inside.isEmpty() && !Digest.of(part.apply(before)).equals(Digest.of(part.apply(after)));
+        boolean onlyNotation =
+                inside.isEmpty() && !Digest.of(part.apply(before)).equals(Digest.of(part.apply(after)));
         if (onlyNotation || inside.size() > MOST_IN_FIELD) {
             found.add(hidden(path));
         }
@@ -165,7 +166,9 @@ public final class PodChanges {
         if (old.toString().equals(now.toString())) {
             return;
         }
-        boolean shown = ShownValue.isSafe(name, old) && ShownValue.isSafe(name, now) && !text(old).equals(text(now));
+        boolean shown = ShownValue.isSafe(name, old)
+                && ShownValue.isSafe(name, now)
+                && !text(old).equals(text(now));
         into.add(shown ? new ChangedField(path(path), text(old), text(now)) : hidden(path));
     }
 

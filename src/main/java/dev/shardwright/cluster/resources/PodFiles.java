@@ -28,7 +28,7 @@ public final class PodFiles {
     public static final int MOST_KIBIBYTES = 224;
 
     static final String SETTINGS = "elasticsearch.yml";
-    static final String HEAP  = "heap.options";
+    static final String HEAP = "heap.options";
     private static final Pattern LARGEST_HEAP = Pattern.compile("-Xmx(\\d+)m");
     private static final Pattern INDEX_SETTING = Pattern.compile("(?m)^\"(index\\.[^\"]*)\": ");
     private static final String PREPARE = PodScript.read("prepare.sh");

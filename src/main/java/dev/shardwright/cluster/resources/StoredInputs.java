@@ -43,7 +43,8 @@ public final class StoredInputs {
     /** The inputs in a ControllerRevision. Empty if it has none, or if they do not have the digest in its name. */
     public static Optional<PodInputs> of(ControllerRevision record) {
         try {
-            PodInputs inputs = JSON.readValue(Labels.annotation(record, Labels.INPUTS).orElse("null"), PodInputs.class);
+            PodInputs inputs =
+                    JSON.readValue(Labels.annotation(record, Labels.INPUTS).orElse("null"), PodInputs.class);
             boolean fits = inputs != null && record.getMetadata().getName().endsWith("-" + inputs.revision());
             return fits ? Optional.of(inputs) : Optional.empty();
         } catch (JsonProcessingException e) {

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,7 +92,8 @@ public final class TrialPod {
             if (Names.CONTAINER.equals(container.getName())) {
                 probeHttpPort(container);
             } else {
-                // A sidecar could ship data, or work on the cluster. The kubelet still needs its image and its variables.
+                // A sidecar could ship data, or work on the cluster. The kubelet still needs its image and its
+                // variables.
                 container.setCommand(List.of("true"));
                 container.setArgs(List.of());
             }
@@ -261,9 +261,11 @@ public final class TrialPod {
         if (variable.getValueFrom() == null || variable.getValueFrom().getFieldRef() == null) {
             return variable;
         }
-        Matcher label = LABEL_FIELD.matcher(variable.getValueFrom().getFieldRef().getFieldPath());
+        Matcher label =
+                LABEL_FIELD.matcher(variable.getValueFrom().getFieldRef().getFieldPath());
         return label.matches()
-                ? new EnvVar(variable.getName(), Labels.label(node, label.group(1)).orElse(""), null)
+                ? new EnvVar(
+                        variable.getName(), Labels.label(node, label.group(1)).orElse(""), null)
                 : variable;
     }
 

@@ -47,7 +47,8 @@ final class TrialSettings {
     /** Whether an environment variable would override what this class sets or removes. */
     static boolean isOverriddenBy(String variable) {
         return EnvironmentSettings.setting(variable)
-                .filter(name -> name.startsWith(CACHE) || OwnedSettings.why(name, false).isPresent())
+                .filter(name ->
+                        name.startsWith(CACHE) || OwnedSettings.why(name, false).isPresent())
                 .isPresent();
     }
 }

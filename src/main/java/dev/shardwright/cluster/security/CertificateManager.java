@@ -131,7 +131,9 @@ final class CertificateManager {
     }
 
     private HttpSecret suppliedHttp(StoredCertificate own, Authorities authorities) {
-        return tls.trustSecrets().isEmpty() ? HttpSecret.of(own) : HttpSecret.announcing(own, authorities.trustedHttp());
+        return tls.trustSecrets().isEmpty()
+                ? HttpSecret.of(own)
+                : HttpSecret.announcing(own, authorities.trustedHttp());
     }
 
     private Optional<UserAuthority> userAuthority(CertificateNames names, Optional<Authorities> stored) {

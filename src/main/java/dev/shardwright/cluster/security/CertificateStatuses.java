@@ -60,7 +60,10 @@ record CertificateStatuses(Optional<RotationContext> rotation, CertificateChecks
 
     /** An authority ends with the first of its issuers. */
     private List<CertificateStatus> of(
-            String name, StoredCertificate certificate, Optional<CertificateAuthority> signer, Optional<String> replaced) {
+            String name,
+            StoredCertificate certificate,
+            Optional<CertificateAuthority> signer,
+            Optional<String> replaced) {
         List<CertificateStatus> statuses = new ArrayList<>();
         end(certificate.certificate()).ifPresent(end -> statuses.add(new CertificateStatus(name, end, null)));
         String progress = signer.flatMap(s -> replaced).orElse(null);

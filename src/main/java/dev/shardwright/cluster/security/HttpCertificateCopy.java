@@ -139,12 +139,14 @@ public record HttpCertificateCopy(
         if (now.plus(lastPart.compareTo(NOTICE) < 0 ? lastPart : NOTICE).isBefore(end)) {
             return Optional.empty();
         }
-        return Optional.of(new Problem(
-                ConditionReason.HttpCertificateEnds,
-                FIELD + "Secret " + source + ": "
-                        + (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate")
-                        + " expires at " + end + ", and the operator does not renew it. Renew it there. Or let clients"
-                        + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
+        return Optional.of(
+                new Problem(
+                        ConditionReason.HttpCertificateEnds,
+                        FIELD + "Secret " + source + ": "
+                                + (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate")
+                                + " expires at " + end
+                                + ", and the operator does not renew it. Renew it there. Or let clients"
+                                + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
     }
 
     public Optional<String> message() {

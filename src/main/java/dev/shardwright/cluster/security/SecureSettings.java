@@ -276,7 +276,8 @@ record SecureSettings(
                                     + " of the user elastic in the Secret <cluster>-elastic-user, or with spec.auth.elasticUser");
         }
         // Passwords of TLS keys and similar secrets are keystore entries; normal settings are not.
-        Optional<String> owned = name.contains("secure_") ? Optional.empty() : OwnedSettings.whyOutsideConfig(name, true);
+        Optional<String> owned =
+                name.contains("secure_") ? Optional.empty() : OwnedSettings.whyOutsideConfig(name, true);
         if (owned.isPresent()) {
             return Optional.of(source.subject() + " is set by the operator (" + owned.get() + "): remove it");
         }

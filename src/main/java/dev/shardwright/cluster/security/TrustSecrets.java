@@ -57,7 +57,8 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
                 .distinct()
                 .collect(Collectors.joining());
         return names().stream()
-                .filter(secret -> !authorities.isEmpty() && whyNotWritten(secret).isEmpty())
+                .filter(secret ->
+                        !authorities.isEmpty() && whyNotWritten(secret).isEmpty())
                 .flatMap(secret -> update(secrets.apply(secret), authorities).stream())
                 .toList();
     }
@@ -108,7 +109,8 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
             return Optional.of("Secret " + name + " is immutable. Create it again without that, or remove the entry");
         }
         if (!Labels.annotation(secret, Labels.AUTHORITIES_OF).equals(Optional.of(owner))) {
-            return Optional.of("Secret " + name + " does not allow this cluster to write its authorities. Run: kubectl -n "
+            return Optional.of("Secret " + name
+                    + " does not allow this cluster to write its authorities. Run: kubectl -n "
                     + cluster.getMetadata().getNamespace() + " annotate secret " + name + " " + Labels.AUTHORITIES_OF
                     + "=" + owner + " --overwrite");
         }

@@ -24,7 +24,8 @@ final class LastRestart {
         if (!report.plan().mayAct() || outdated.stream().noneMatch(NodePlan::isAboutToStop)) {
             return before;
         }
-        Map<String, String> digests = Revision.digests(report.cluster(), report.seen().secureSettings());
+        Map<String, String> digests =
+                Revision.digests(report.cluster(), report.seen().secureSettings());
         List<String> revisions = outdated.stream()
                 .map(node -> Revision.nameOf(report.cluster(), node.pool(), digests.get(node.pool())))
                 .distinct()

@@ -88,7 +88,8 @@ final class StalledCondition {
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
-        Optional<Problem> failedTrial = TrialReport.failure(report.plan().trials().toStatus());
+        Optional<Problem> failedTrial =
+                TrialReport.failure(report.plan().trials().toStatus());
         if (failedTrial.isPresent()) {
             return failedTrial;
         }
@@ -170,7 +171,8 @@ final class StalledCondition {
             return Stream.empty();
         }
         return report.plan().nodes().stream()
-                .filter(n -> n.intent() == NodePlanStatus.Intent.Remove && n.blockedBy().isPresent());
+                .filter(n -> n.intent() == NodePlanStatus.Intent.Remove
+                        && n.blockedBy().isPresent());
     }
 
     /** What does not block the operator, but needs a user sooner or later. */

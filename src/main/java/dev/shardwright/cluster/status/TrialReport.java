@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.plan.Problem;
-import dev.shardwright.api.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

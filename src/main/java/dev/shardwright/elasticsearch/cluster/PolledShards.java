@@ -35,7 +35,14 @@ import java.util.stream.Stream;
 @JsonDeserialize(using = PolledShards.Reader.class)
 record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
     /** The fields that are read. They are a third of the table. */
-    static final String FILTER = Stream.of("state", "primary", "node", "relocating_node", "unassigned_info.at", "unassigned_info.failed_nodes", "unassigned_info.last_node")
+    static final String FILTER = Stream.of(
+                    "state",
+                    "primary",
+                    "node",
+                    "relocating_node",
+                    "unassigned_info.at",
+                    "unassigned_info.failed_nodes",
+                    "unassigned_info.last_node")
             .map(field -> "routing_table.indices.*.shards.*." + field)
             .collect(Collectors.joining(","));
 
@@ -206,13 +213,17 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                     "a shard and its node contradict each other");
             requireOfIndex(
                     index, state != State.RELOCATING || target.isPresent(), "a relocating shard has no target node");
-            return new ShardCopy(index, shard, primary == JsonToken.VALUE_TRUE, state, node, target, Optional.empty(), history);
+            return new ShardCopy(
+                    index, shard, primary == JsonToken.VALUE_TRUE, state, node, target, Optional.empty(), history);
         }
 
         /** A history can only allow a restart, so one that is not valid is the same as none. */
         private static History history(JsonNode info) {
             return new History(
-                    info.path("failed_nodes").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                    info.path("failed_nodes")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .collect(Collectors.toSet()),
                     Optional.ofNullable(info.path("last_node").textValue()),
                     info.has("failed_nodes") ? time(info.path("at").asText()) : Optional.empty());
         }

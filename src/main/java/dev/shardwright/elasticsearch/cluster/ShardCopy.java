@@ -48,7 +48,9 @@ public record ShardCopy(
         public static final History NONE = new History(Set.of(), Optional.empty(), Optional.empty());
 
         public List<String> nodes() {
-            return Stream.concat(failedOn.stream(), lastNode.stream()).distinct().toList();
+            return Stream.concat(failedOn.stream(), lastNode.stream())
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -60,7 +62,9 @@ public record ShardCopy(
     }
 
     public ShardCopy withBytes(Optional<Long> size) {
-        return size.equals(bytes) ? this : new ShardCopy(index, shard, primary, state, node, relocatingTo, size, history);
+        return size.equals(bytes)
+                ? this
+                : new ShardCopy(index, shard, primary, state, node, relocatingTo, size, history);
     }
 
     /** Whether a node holds this copy, or is about to: a copy that moves counts on both sides. */

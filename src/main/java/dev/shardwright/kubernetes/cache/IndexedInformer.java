@@ -1,6 +1,5 @@
 package dev.shardwright.kubernetes.cache;
 
-import java.util.function.Function;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +26,10 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
     private final Function<HasMetadata, Optional<String>> label;
     private final Map<ResourceID, Set<String>> names = new ConcurrentHashMap<>();
 
-    IndexedInformer(InformerEventSourceConfiguration.Builder<T> informer, EventSourceContext<P> context, Function<HasMetadata, Optional<String>> label) {
+    IndexedInformer(
+            InformerEventSourceConfiguration.Builder<T> informer,
+            EventSourceContext<P> context,
+            Function<HasMetadata, Optional<String>> label) {
         super(
                 informer.withSecondaryToPrimaryMapper(
                                 object -> owner(object, label).stream().collect(Collectors.toSet()))

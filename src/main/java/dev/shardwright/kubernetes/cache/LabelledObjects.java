@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes.cache;
 
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.shardwright.kubernetes.Labels;
 
 /**
  * The caches of the objects that belong to resources of one kind: one informer for each kind of object. A label of the
@@ -31,7 +31,8 @@ public final class LabelledObjects<P extends HasMetadata> implements ObjectCache
     }
 
     /** @param label reads the name of the resource from the labels of an object */
-    public LabelledObjects(EventSourceContext<P> context, Class<P> primary, Function<HasMetadata, Optional<String>> label) {
+    public LabelledObjects(
+            EventSourceContext<P> context, Class<P> primary, Function<HasMetadata, Optional<String>> label) {
         this.context = context;
         this.primary = primary;
         this.label = label;

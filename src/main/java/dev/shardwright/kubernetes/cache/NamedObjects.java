@@ -1,5 +1,6 @@
 package dev.shardwright.kubernetes.cache;
 
+import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.reconcile.SharedRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.shardwright.kubernetes.Names;
 
 /**
  * The Secrets or ConfigMaps in the specs of resources. There is one watch for each object, by name, so the operator does not store
@@ -27,7 +27,6 @@ import dev.shardwright.kubernetes.Names;
  * resources that name this object.
  */
 public class NamedObjects<T extends HasMetadata> implements AutoCloseable {
-    
 
     private final Function<ResourceID, Resource<T>> resource;
     private final Consumer<ResourceID> onChange;

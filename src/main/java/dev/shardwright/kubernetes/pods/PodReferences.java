@@ -29,7 +29,8 @@ public record PodReferences(SortedSet<String> secrets, SortedSet<String> configM
         add(secrets, volume.getSecret(), source -> source.getSecretName());
         add(configMaps, volume.getConfigMap(), source -> source.getName());
         if (volume.getProjected() != null) {
-            for (VolumeProjection part : each(volume.getProjected().getSources()).toList()) {
+            for (VolumeProjection part :
+                    each(volume.getProjected().getSources()).toList()) {
                 add(secrets, part.getSecret(), source -> source.getName());
                 add(configMaps, part.getConfigMap(), source -> source.getName());
             }

@@ -17,7 +17,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
-
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -129,7 +128,8 @@ public enum Checklist {
 
     private static Optional<String> requestBelowLimit(NodePool pool) {
         ResourceRequirements resources = Heap.resources(pool);
-        Quantity request = resources.getRequests() == null ? null : resources.getRequests().get("memory");
+        Quantity request =
+                resources.getRequests() == null ? null : resources.getRequests().get("memory");
         Quantity limit = resources.getLimits().get("memory");
         if (request == null || !Quantities.isMore(limit.toString(), request.toString())) {
             return Optional.empty();
@@ -161,8 +161,8 @@ public enum Checklist {
                 .toList();
         return all.beside(SnapshotSchedule.class, cluster).stream()
                 .filter(schedule -> !schedule.getSpec().suspend())
-                .filter(schedule ->
-                        repositories.contains(schedule.getSpec().template().spec().repositoryRef()))
+                .filter(schedule -> repositories.contains(
+                        schedule.getSpec().template().spec().repositoryRef()))
                 .toList();
     }
 
@@ -175,7 +175,9 @@ public enum Checklist {
     }
 
     private static boolean hasOpenLoadBalancer(ElasticClusterSpec spec) {
-        return Stream.concat(Stream.of(spec.http().service()), spec.nodePools().stream().map(NodePool::service))
+        return Stream.concat(
+                        Stream.of(spec.http().service()),
+                        spec.nodePools().stream().map(NodePool::service))
                 .anyMatch(service -> service != null
                         && service.type() == HttpService.Type.LoadBalancer
                         && service.loadBalancerSourceRanges().isEmpty());

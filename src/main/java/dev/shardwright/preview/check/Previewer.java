@@ -55,8 +55,8 @@ public final class Previewer {
         }
         List<Manifest> all = new ArrayList<>(existing(valid));
         all.addAll(valid);
-        Resources resources =
-                new Resources(all, id -> reports.containsKey(id) && reports.get(id).change() == Change.NEW);
+        Resources resources = new Resources(
+                all, id -> reports.containsKey(id) && reports.get(id).change() == Change.NEW);
         for (Manifest manifest : valid) {
             if (manifest.isOurs()) {
                 reports.put(manifest.id(), completed(reports.get(manifest.id()), resources));
@@ -92,7 +92,9 @@ public final class Previewer {
             }
             reports.put(
                     manifest.id(),
-                    ResourceReport.of(manifest.id(), Change.UNKNOWN).problems(problems).build());
+                    ResourceReport.of(manifest.id(), Change.UNKNOWN)
+                            .problems(problems)
+                            .build());
         }
         return manifests.stream()
                 .filter(manifest -> !manifest.isOurs() || !refused.contains(manifest.id()))
@@ -154,7 +156,8 @@ public final class Previewer {
         List<String> names = Stream.concat(
                         reports.keySet().stream(),
                         existing.orElse(List.of()).stream().map(Manifest::id))
-                .filter(other -> other.kind().equals(id.kind()) && other.namespace().equals(id.namespace()))
+                .filter(other ->
+                        other.kind().equals(id.kind()) && other.namespace().equals(id.namespace()))
                 .map(ResourceId::name)
                 .toList();
         if (names.contains(id.name())) {

@@ -39,18 +39,24 @@ final class References {
         Map<String, ResourceId> named = new TreeMap<>();
         clusters(resource).forEach((field, cluster) -> {
             if (cluster.clusterRef() != null) {
-                named.put(field + ".clusterRef", cluster(namespace, cluster.clusterRef().name()));
+                named.put(
+                        field + ".clusterRef",
+                        cluster(namespace, cluster.clusterRef().name()));
             }
         });
         if (resource instanceof ElasticUser user) {
-            named.put("spec.clusterRef", cluster(user.clusterNamespace(), user.getSpec().clusterRef().name()));
+            named.put(
+                    "spec.clusterRef",
+                    cluster(user.clusterNamespace(), user.getSpec().clusterRef().name()));
         }
-        RepositoryRef repository = switch (resource) {
-            case SnapshotSchedule schedule -> schedule.getSpec().template().spec().repositoryRef();
-            case Snapshot snapshot -> snapshot.getSpec().repositoryRef();
-            case Restore restore -> restore.getSpec().repositoryRef();
-            default -> null;
-        };
+        RepositoryRef repository =
+                switch (resource) {
+                    case SnapshotSchedule schedule ->
+                        schedule.getSpec().template().spec().repositoryRef();
+                    case Snapshot snapshot -> snapshot.getSpec().repositoryRef();
+                    case Restore restore -> restore.getSpec().repositoryRef();
+                    default -> null;
+                };
         if (repository != null) {
             named.put(
                     resource instanceof SnapshotSchedule ? "spec.template.spec.repositoryRef" : "spec.repositoryRef",

@@ -48,7 +48,8 @@ record SpecChecks(Resources resources) {
         References.clusters(resource).forEach((field, cluster) -> {
             if (cluster.external() != null) {
                 ExternalCluster.problem(cluster.external())
-                        .ifPresent(why -> problems.add(new SpecProblem(ConnectionReason.InvalidSpec, field + "." + why)));
+                        .ifPresent(
+                                why -> problems.add(new SpecProblem(ConnectionReason.InvalidSpec, field + "." + why)));
             }
         });
         return problems.stream().map(Finding::of).toList();

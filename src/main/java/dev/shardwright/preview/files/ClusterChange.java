@@ -62,17 +62,19 @@ record ClusterChange(FilePlan before, FilePlan after) {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!spec(before).version().equals(spec(after).version())) {
-            notes.add("Elasticsearch is upgraded from " + spec(before).version() + " to " + spec(after).version()
-                    + ". A node that has run the new version cannot go back");
+            notes.add("Elasticsearch is upgraded from " + spec(before).version() + " to "
+                    + spec(after).version() + ". A node that has run the new version cannot go back");
         }
         if (spec(before).hibernate() && spec(after).hibernate()) {
             notes.add("spec.hibernate is true: no node runs, and changes take effect when the cluster starts again");
         }
         for (NodePool pool : spec(after).nodePools()) {
-            Optional<String> size = before.pool(pool.name()).map(old -> old.storage().size());
+            Optional<String> size =
+                    before.pool(pool.name()).map(old -> old.storage().size());
             if (size.isPresent() && Quantities.isMore(pool.storage().size(), size.get())) {
                 notes.add(field(pool.name()) + ".storage.size: the volumes grow from " + size.get() + " to "
-                        + pool.storage().size() + ". A node restarts only if its volume cannot grow while it is in use");
+                        + pool.storage().size()
+                        + ". A node restarts only if its volume cannot grow while it is in use");
             }
         }
         return notes;
@@ -82,8 +84,9 @@ record ClusterChange(FilePlan before, FilePlan after) {
         List<String> unchecked = new ArrayList<>();
         for (NodePool pool : spec(after).nodePools()) {
             if (before.pool(pool.name()).filter(NodePool::scalesItself).isPresent()) {
-                unchecked.add("the size of the pool " + pool.name() + ", which autoscaling decides. It is taken to have "
-                        + before.pool(pool.name()).get().replicas() + " nodes");
+                unchecked.add(
+                        "the size of the pool " + pool.name() + ", which autoscaling decides. It is taken to have "
+                                + before.pool(pool.name()).get().replicas() + " nodes");
             }
         }
         if (!before.keystore().generation().equals(after.keystore().generation())) {
@@ -97,7 +100,8 @@ record ClusterChange(FilePlan before, FilePlan after) {
 
     /** Names the repository in place of what the operator has added to the spec for it. */
     private List<String> restartCauses(String pool) {
-        Map<String, Object> template = before.asked().getSpec().pool(pool).orElseThrow().podTemplate();
+        Map<String, Object> template =
+                before.asked().getSpec().pool(pool).orElseThrow().podTemplate();
         boolean sameTemplate =
                 template.equals(after.asked().getSpec().pool(pool).orElseThrow().podTemplate());
         List<String> causes = new ArrayList<>();

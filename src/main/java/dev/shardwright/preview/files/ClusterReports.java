@@ -89,7 +89,9 @@ record ClusterReports(Instant now) {
 
     private static boolean isTooLarge(ElasticCluster cluster, ResourceReportBuilder report) {
         long nodes = cluster.getSpec().nodePools().stream()
-                .mapToLong(pool -> Math.max(pool.replicas(), pool.scalesItself() ? pool.autoscaling().minReplicas() : 0))
+                .mapToLong(pool -> Math.max(
+                        pool.replicas(),
+                        pool.scalesItself() ? pool.autoscaling().minReplicas() : 0))
                 .sum();
         if (nodes > MOST_NODES) {
             report.change(Change.UNKNOWN)

@@ -39,7 +39,8 @@ record FileKeystore(
                 .keystore(stored, needs(stored).keeping(AzureClients.in(seen.statefulSets())), seen.versions());
         // Other problems are about entries that the settings need, and an unknown Secret can have them.
         List<Problem> certain = keystore.problems().stream()
-                .filter(problem -> unknownSecrets().isEmpty() || problem.message().startsWith("spec.secureSettings"))
+                .filter(problem ->
+                        unknownSecrets().isEmpty() || problem.message().startsWith("spec.secureSettings"))
                 .toList();
         return new Keystore(keystore.secret(), keystore.generation(), certain);
     }
@@ -47,7 +48,8 @@ record FileKeystore(
     /** The Secrets of spec.secureSettings of which not even the keys are known. */
     List<String> unknownSecrets() {
         return cluster.getSpec().secureSettings().stream()
-                .filter(ref -> ref.entries().isEmpty() && secrets.apply(ref.secretName()).isEmpty())
+                .filter(ref -> ref.entries().isEmpty()
+                        && secrets.apply(ref.secretName()).isEmpty())
                 .map(SecureSettingsRef::secretName)
                 .toList();
     }
@@ -62,9 +64,12 @@ record FileKeystore(
         for (SnapshotRepository repository : supported) {
             Optional<ClientCredentials> credentials =
                     RepositoryTypes.of(repository.getSpec()).credentials(repository);
-            if (credentials.isPresent() && secrets.apply(credentials.get().secretName()).isEmpty()) {
+            if (credentials.isPresent()
+                    && secrets.apply(credentials.get().secretName()).isEmpty()) {
                 for (String key : credentials.get().keys()) {
-                    entries.put(credentials.get().prefix() + key, value(credentials.get().secretName(), key));
+                    entries.put(
+                            credentials.get().prefix() + key,
+                            value(credentials.get().secretName(), key));
                 }
             }
         }

@@ -137,7 +137,9 @@ public final class OldFiles implements Baseline {
             }
         } else if (resource instanceof Kibana kibana) {
             KibanaChange.describe(
-                    old.map(earlier -> KibanaState.of((Kibana) earlier, before)), KibanaState.of(kibana, after), report);
+                    old.map(earlier -> KibanaState.of((Kibana) earlier, before)),
+                    KibanaState.of(kibana, after),
+                    report);
         } else if (resource instanceof SnapshotRepository repository) {
             ofRepository(repository, after, report);
             old.ifPresent(earlier -> ofRepository((SnapshotRepository) earlier, after, report));

@@ -124,8 +124,7 @@ final class RunningCluster {
                 .withCreationTimestamp(Instant.EPOCH.toString());
     }
 
-    private static Observation observation(
-            List<StatefulSet> sets, List<Pod> pods, List<PersistentVolumeClaim> claims) {
+    private static Observation observation(List<StatefulSet> sets, List<Pod> pods, List<PersistentVolumeClaim> claims) {
         return new Observation(
                 sets,
                 pods,

@@ -87,7 +87,9 @@ public record KibanaChange(KibanaState before, KibanaState after) {
         Optional<ElasticVersion> from = version(before);
         Optional<ElasticVersion> to = after.check(from).version();
         boolean known = from.isPresent() && to.isPresent();
-        if (known ? !from.equals(to) : !Objects.equals(spec(before).version(), spec(after).version())) {
+        if (known
+                ? !from.equals(to)
+                : !Objects.equals(spec(before).version(), spec(after).version())) {
             causes.add((spec(after).version() == null ? "the version of the cluster or image: " : "spec.version: ")
                     + text(from) + " -> " + text(to));
         }
@@ -97,12 +99,14 @@ public record KibanaChange(KibanaState before, KibanaState after) {
                 causes.add("spec." + field + ": changed");
             }
         }
-        if (!revision(new KibanaState(before.kibana(), before.cluster(), after.secrets())).equals(revision)) {
+        if (!revision(new KibanaState(before.kibana(), before.cluster(), after.secrets()))
+                .equals(revision)) {
             causes.add("the content of a Secret in the spec has changed");
         }
         if (before.cluster().isPresent()
                 && after.cluster().isPresent()
-                && !connection(before.cluster().get()).equals(connection(after.cluster().get()))) {
+                && !connection(before.cluster().get())
+                        .equals(connection(after.cluster().get()))) {
             causes.add("the TLS settings of the cluster have changed");
         }
         return causes;
@@ -168,7 +172,9 @@ public record KibanaChange(KibanaState before, KibanaState after) {
     private static String content(KibanaState state, String secret) {
         return secret == null
                 ? ""
-                : digest(secret, state.secrets().apply(secret).map(Secret::getData).orElse(null));
+                : digest(
+                        secret,
+                        state.secrets().apply(secret).map(Secret::getData).orElse(null));
     }
 
     private static String digest(Object... parts) {

@@ -28,7 +28,9 @@ public record KibanaState(Kibana kibana, Optional<ElasticCluster> cluster, Funct
     /** @param running the version of the pods; empty if there are none, or if it is not known */
     KibanaSpecCheck check(Optional<ElasticVersion> running) {
         return new KibanaSpecCheck(
-                kibana, cluster.flatMap(known -> ElasticVersion.parse(known.getSpec().version())), running);
+                kibana,
+                cluster.flatMap(known -> ElasticVersion.parse(known.getSpec().version())),
+                running);
     }
 
     /** The Secrets of spec.secureSettings that are known. */

@@ -58,7 +58,11 @@ final class AdmissionCheck {
                 JsonNode json = api.json(pod);
                 pods.put(
                         pool.name(),
-                        attempt(field(pool), "its pods", Admission::isForAllClients, () -> api.tryCreate(Resources.of(Pod.class, namespace), json))
+                        attempt(
+                                        field(pool),
+                                        "its pods",
+                                        Admission::isForAllClients,
+                                        () -> api.tryCreate(Resources.of(Pod.class, namespace), json))
                                 .map(admitted -> api.typed(admitted, Pod.class))
                                 .orElse(pod)
                                 .getSpec());
@@ -76,7 +80,8 @@ final class AdmissionCheck {
                     .filter(node -> node.pool().equals(pool.name()) && node.intent() != Intent.Remove)
                     .flatMap(node -> node.view().claim().stream())
                     .filter(claim -> VolumeClaims.capacity(claim).isPresent()
-                            && Quantities.isMore(size, VolumeClaims.requested(claim).toString()))
+                            && Quantities.isMore(
+                                    size, VolumeClaims.requested(claim).toString()))
                     .findFirst()
                     .ifPresent(claim -> attempt(
                             field(pool) + ".storage.size",
@@ -93,7 +98,9 @@ final class AdmissionCheck {
     void checkStorageClasses() {
         for (NodePool pool : forecast.cluster().getSpec().nodePools()) {
             String name = pool.storage().storageClassName();
-            if (name == null || name.isEmpty() || forecast.seen().statefulSet(pool.name()).isPresent()) {
+            if (name == null
+                    || name.isEmpty()
+                    || forecast.seen().statefulSet(pool.name()).isPresent()) {
                 continue;
             }
             try {
@@ -119,8 +126,8 @@ final class AdmissionCheck {
         try {
             return Optional.of(dryRun.get());
         } catch (DeniedException e) {
-            findings.unchecked.add("whether Kubernetes accepts " + what + ": " + e.getMessage()
-                    + ", which a dry run needs too");
+            findings.unchecked.add(
+                    "whether Kubernetes accepts " + what + ": " + e.getMessage() + ", which a dry run needs too");
         } catch (KubernetesClientException e) {
             String message = Rejection.message(e).replaceFirst("^\\S+ \"[^\"]*\" is (forbidden|invalid): ", "");
             if (!Rejection.is(e)) {

@@ -162,7 +162,9 @@ final class ApiServer {
     private HttpResponse<String> send(HttpRequest.Builder request) {
         HttpResponse<String> answer;
         try {
-            answer = client.getHttpClient().sendAsync(request.build(), String.class).join();
+            answer = client.getHttpClient()
+                    .sendAsync(request.build(), String.class)
+                    .join();
         } catch (CompletionException | KubernetesClientException e) {
             throw new PreviewFailedException("no answer from " + client.getMasterUrl() + ": "
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage());

@@ -26,7 +26,8 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
                 .toList();
         // A manager that applies only a few fields, such as spec.paused, does not have the file.
         Optional<JsonNode> main = entries.stream()
-                .filter(entry -> isApply(entry) || entry.path("manager").asText().equals("helm"))
+                .filter(entry ->
+                        isApply(entry) || entry.path("manager").asText().equals("helm"))
                 .filter(entry -> size(entry) > 1)
                 .max(Comparator.comparingInt(ApplyMethod::size));
         Optional<ObjectNode> lastApplied =
@@ -36,7 +37,8 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
         }
         // Helm 3 patches like a client-side apply, with its previous release in place of the annotation.
         return new ApplyMethod(
-                main.filter(ApplyMethod::isApply).map(entry -> entry.path("manager").asText()),
+                main.filter(ApplyMethod::isApply)
+                        .map(entry -> entry.path("manager").asText()),
                 main.map(entry -> names(entry.path("fieldsV1"))).orElseGet(JSON::createObjectNode));
     }
 
@@ -68,7 +70,10 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
                 .filter(entry -> !isApply(entry))
                 .filter(entry -> entry.at("/fieldsV1/f:metadata/f:annotations").has("f:" + LAST_APPLIED))
                 .anyMatch(entry -> size(entry) > size(other)
-                        || entry.path("time").asText().compareTo(other.path("time").asText()) > 0);
+                        || entry.path("time")
+                                        .asText()
+                                        .compareTo(other.path("time").asText())
+                                > 0);
     }
 
     private static boolean isApply(JsonNode entry) {
@@ -81,7 +86,9 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
     }
 
     private static int count(JsonNode fields) {
-        return fields.isObject() ? 1 + fields.valueStream().mapToInt(ApplyMethod::count).sum() : 0;
+        return fields.isObject()
+                ? 1 + fields.valueStream().mapToInt(ApplyMethod::count).sum()
+                : 0;
     }
 
     private static ObjectNode names(JsonNode fields) {

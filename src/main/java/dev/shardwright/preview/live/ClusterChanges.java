@@ -141,7 +141,8 @@ public final class ClusterChanges {
         Optional<Integer> wanted = after.cluster().getSpec().pool(pool).map(NodePool::replicas);
         String field = "spec.nodePools[" + pool + "]";
         if (old.equals(wanted)) {
-            return Optional.of(before.get().cluster().getSpec().hibernate() ? "spec.hibernate: true -> false" : PENDING);
+            return Optional.of(
+                    before.get().cluster().getSpec().hibernate() ? "spec.hibernate: true -> false" : PENDING);
         }
         if (old.isEmpty() || wanted.isEmpty()) {
             return Optional.of(field + (old.isEmpty() ? " is new" : " is removed"));
@@ -161,8 +162,9 @@ public final class ClusterChanges {
         for (Problem problem : after.plan().problems()) {
             switch (problem.reason()) {
                 case UpgradeBlocked, DataWouldBeLost -> findings.blocked.add(problem.message());
-                case CheckingUpgrade -> findings.unchecked.add("whether the cluster can run Elasticsearch "
-                        + after.cluster().getSpec().version() + ": " + whyNoUpgradeFacts());
+                case CheckingUpgrade ->
+                    findings.unchecked.add("whether the cluster can run Elasticsearch "
+                            + after.cluster().getSpec().version() + ": " + whyNoUpgradeFacts());
                 default -> findings.problem(problem.reason(), problem.message());
             }
         }
@@ -205,7 +207,9 @@ public final class ClusterChanges {
         boolean isDown = facts.pollFailure()
                 .map(failure ->
                         failure.problem() == FailureKind.NO_MASTER || failure.problem() == FailureKind.NO_ENDPOINT)
-                .orElse(facts.known().filter(known -> known.masterNode().isEmpty()).isPresent());
+                .orElse(facts.known()
+                        .filter(known -> known.masterNode().isEmpty())
+                        .isPresent());
         return isDown
                 && after.with(Intent.Create).findAny().isEmpty()
                 && after.with(Intent.Restart).noneMatch(node -> node.view().idle());
@@ -224,10 +228,14 @@ public final class ClusterChanges {
     private void trials() {
         Trials trials = after.plan().trials();
         trials.in(TrialStatus.State.Failed)
-                .forEach(trial -> findings.blocked.add("the trial of pool " + trial.pool().name() + " has failed: " + trial.message()));
-        List<String> tried = trials.in(TrialStatus.State.Running).stream().map(trial -> trial.pool().name()).toList();
+                .forEach(trial -> findings.blocked.add(
+                        "the trial of pool " + trial.pool().name() + " has failed: " + trial.message()));
+        List<String> tried = trials.in(TrialStatus.State.Running).stream()
+                .map(trial -> trial.pool().name())
+                .toList();
         if (!tried.isEmpty()) {
-            findings.notes.add("no node stops before the new pod template of " + ShortList.of(tried, NAMED) + " has passed its trial");
+            findings.notes.add("no node stops before the new pod template of " + ShortList.of(tried, NAMED)
+                    + " has passed its trial");
         }
     }
 
@@ -238,7 +246,8 @@ public final class ClusterChanges {
         List<VolumeSizes.Growth> growing = VolumeSizes.growing(after.cluster(), after.seen(), nodes);
         if (!growing.isEmpty()) {
             findings.notes.add("volumes grow: "
-                    + ShortList.of(growing.stream().map(VolumeSizes.Growth::text).toList(), NAMED)
+                    + ShortList.of(
+                            growing.stream().map(VolumeSizes.Growth::text).toList(), NAMED)
                     + ". A node restarts only if its storage driver cannot enlarge a mounted volume");
         }
     }

@@ -83,7 +83,8 @@ final class ClusterPreview {
     }
 
     private Observation observe(ClusterSpec spec, Map<String, Optional<Secret>> named, ElasticsearchReading reading) {
-        return new ReadState(named, zones, reading).observe(spec.asked(), spec.files().live());
+        return new ReadState(named, zones, reading)
+                .observe(spec.asked(), spec.files().live());
     }
 
     private Forecast plan(ClusterSpec spec, ClusterSecrets secrets, ElasticsearchReading reading) {
@@ -101,7 +102,10 @@ final class ClusterPreview {
         ElasticCluster running = before.orElse(after).asked();
         Credentials credentials = secrets.access().orElseThrow();
         return ElasticsearchReading.of(
-                forecast, nodes -> credentials.target(running, nodes), client, after.files().api());
+                forecast,
+                nodes -> credentials.target(running, nodes),
+                client,
+                after.files().api());
     }
 
     private void describeSecrets(ClusterSecrets secrets, Optional<Forecast> current, Forecast changed) {
@@ -109,7 +113,8 @@ final class ClusterPreview {
                 .flatMap(credentials -> credentials.warnings().stream())
                 .forEach(warning -> findings.warning(warning.reason(), warning.message()));
         List<String> unknown = after.secrets().stream()
-                .filter(name -> denied.isPresent() || after.files().hiddenSourceOf(name).isPresent())
+                .filter(name ->
+                        denied.isPresent() || after.files().hiddenSourceOf(name).isPresent())
                 .toList();
         for (String name : unknown) {
             Pattern aboutIt = Pattern.compile("Secret " + Pattern.quote(name) + "(?![-.\\w])");
@@ -122,7 +127,8 @@ final class ClusterPreview {
                 findings.unchecked.add("whether the nodes restart: they do if the Secret " + name + " changes");
             }
         }
-        boolean restarts = current.filter(plan -> !plan.seen().secureSettings().equals(changed.seen().secureSettings()))
+        boolean restarts = current.filter(plan ->
+                        !plan.seen().secureSettings().equals(changed.seen().secureSettings()))
                 .isPresent();
         if (restarts && !installation.isKnown()) {
             findings.unchecked.add("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD): its"
@@ -132,8 +138,10 @@ final class ClusterPreview {
                     + ". The preview assumes that they restart");
         }
         Optional<SecureSettingsChange> reload = changed.seen().secureSettingsChange();
-        if (reload.isPresent() && !reload.equals(current.flatMap(plan -> plan.seen().secureSettingsChange()))) {
-            findings.notes.add("running nodes reload the changed secure settings; only one that fails to do so restarts");
+        if (reload.isPresent()
+                && !reload.equals(current.flatMap(plan -> plan.seen().secureSettingsChange()))) {
+            findings.notes.add(
+                    "running nodes reload the changed secure settings; only one that fails to do so restarts");
         }
     }
 
@@ -145,8 +153,8 @@ final class ClusterPreview {
         if (installation.isKnown()) {
             findings.problem(ConditionReason.NotAllowed, KubernetesNodes.notAllowed(key, installation.zoneKeys()));
         } else {
-            findings.unchecked.add("whether the operator allows the zone key " + key
-                    + " (ZONE_KEYS): its Deployment cannot be read");
+            findings.unchecked.add(
+                    "whether the operator allows the zone key " + key + " (ZONE_KEYS): its Deployment cannot be read");
         }
     }
 
@@ -154,7 +162,9 @@ final class ClusterPreview {
     private void compareWithOperator(Forecast current) {
         ElasticCluster live = current.cluster();
         boolean isDone = live.getStatus() != null
-                && Objects.equals(live.getStatus().observedGeneration(), live.getMetadata().getGeneration())
+                && Objects.equals(
+                        live.getStatus().observedGeneration(),
+                        live.getMetadata().getGeneration())
                 && live.getStatus().plan().stream().noneMatch(node -> node.intent() == Intent.Restart);
         if (isDone && current.with(Intent.Restart).findAny().isPresent()) {
             findings.unchecked.add("whether the pending restarts are real: the status has none. Use the command of"

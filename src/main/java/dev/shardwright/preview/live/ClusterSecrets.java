@@ -33,8 +33,10 @@ record ClusterSecrets(Map<String, Optional<Secret>> named, Forecast.Keystore key
         EffectiveSpec.Draft draft = spec.draft(seen);
         ElasticCluster cluster = draft.cluster();
         NamespaceObjects live = spec.files().live();
-        Optional<Secret> keystore =
-                live.own(Secret.class, cluster, Names.secureSettings(cluster.getMetadata().getName()));
+        Optional<Secret> keystore = live.own(
+                Secret.class,
+                cluster,
+                Names.secureSettings(cluster.getMetadata().getName()));
         Credentials credentials = new CredentialsManager()
                 .reconcile(
                         draft.forCertificates(service -> Optional.empty()),

@@ -42,8 +42,10 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
         return List.of(
                 asked.getSpec().secureSettings(),
                 repositories.stream()
-                        .filter(repository -> RepositoryKeys.secretName(repository).isPresent())
-                        .map(repository -> RepositoryTypes.of(repository.getSpec()).credentials(repository))
+                        .filter(repository ->
+                                RepositoryKeys.secretName(repository).isPresent())
+                        .map(repository ->
+                                RepositoryTypes.of(repository.getSpec()).credentials(repository))
                         .toList());
     }
 

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param before empty if it does not exist, or cannot be read
  * @param after from the API server if possible; empty if it refuses the manifest
  */
-record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optional<ObjectNode> after, Findings findings) {
+record DryRun(
+        ResourceId id, Change change, Optional<ObjectNode> before, Optional<ObjectNode> after, Findings findings) {
     private static final String NOT_ASKED = "whether the API server accepts it: ";
     private static final int NAMED = 5;
 
@@ -54,11 +55,13 @@ record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optiona
                     + ". The preview uses only the file");
             return new DryRun(id, Change.UNKNOWN, Optional.empty(), Optional.of(file), findings);
         }
-        Optional<ObjectNode> after =
-                Optional.of(live.map(old -> ApplyMethod.of(old).result(old, file)).orElse(file));
+        Optional<ObjectNode> after = Optional.of(
+                live.map(old -> ApplyMethod.of(old).result(old, file)).orElse(file));
         try {
             after = Optional.of(
-                    live.isEmpty() ? api.tryCreate(kind, withoutServerFields(file)) : update(live.get(), file, kind, api));
+                    live.isEmpty()
+                            ? api.tryCreate(kind, withoutServerFields(file))
+                            : update(live.get(), file, kind, api));
         } catch (DeniedException e) {
             findings.unchecked.add(NOT_ASKED + e.getMessage() + ", which a dry run needs too");
         } catch (KubernetesClientException e) {
@@ -75,14 +78,16 @@ record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optiona
             return new DryRun(id, Change.NEW, live, after, findings);
         }
         describe(live.get(), file, after.get(), findings);
-        return new DryRun(id, isSame(live.get(), after.get()) ? Change.UNCHANGED : Change.CHANGED, live, after, findings);
+        return new DryRun(
+                id, isSame(live.get(), after.get()) ? Change.UNCHANGED : Change.CHANGED, live, after, findings);
     }
 
     private static ObjectNode update(ObjectNode live, ObjectNode file, Resources kind, ApiServer api) {
         ApplyMethod method = ApplyMethod.of(live);
         String name = live.at("/metadata/name").asText();
         return method.manager().isPresent()
-                ? api.tryApply(kind, name, withoutServerFields(file), method.manager().get())
+                ? api.tryApply(
+                        kind, name, withoutServerFields(file), method.manager().get())
                 : api.tryMerge(kind, name, method.patch(file));
     }
 
@@ -135,7 +140,8 @@ record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optiona
         if (after.isObject()) {
             after.forEachEntry((name, value) ->
                     addKept(path + "." + name, schema.path("properties").path(name), file.path(name), value, kept));
-        } else if (file.isMissingNode() && !after.toString().equals(schema.path("default").toString())) {
+        } else if (file.isMissingNode()
+                && !after.toString().equals(schema.path("default").toString())) {
             kept.add(path);
         }
     }
@@ -147,7 +153,8 @@ record DryRun(ResourceId id, Change change, Optional<ObjectNode> before, Optiona
 
     /** Numbers have several types in JSON trees. The annotation of kubectl changes with the notation of the file. */
     private static ObjectNode comparable(JsonNode part) {
-        ObjectNode copy = ApplyMethod.object(part.isObject() ? part.toString() : "{}").orElseThrow();
+        ObjectNode copy =
+                ApplyMethod.object(part.isObject() ? part.toString() : "{}").orElseThrow();
         copy.remove(ApplyMethod.LAST_APPLIED);
         return copy;
     }

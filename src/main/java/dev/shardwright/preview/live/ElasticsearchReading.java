@@ -58,11 +58,13 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
         ObjectMeta cluster = forecast.cluster().getMetadata();
         List<Pod> pods = RunningNode.toAsk(forecast.seen().pods());
         try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
-            api.requirePortForward(cluster.getNamespace(), pods.getFirst().getMetadata().getName());
+            api.requirePortForward(
+                    cluster.getNamespace(), pods.getFirst().getMetadata().getName());
             List<Endpoint> nodes = new ArrayList<>();
             for (Pod pod : pods) {
                 RunningNode.endpointOf(cluster.getName(), pod)
-                        .map(node -> new PodLogin(node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
+                        .map(node ->
+                                new PodLogin(node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
                         .ifPresent(login -> nodes.addAll(forwards.to(pod, login).endpoints()));
             }
             return read(forecast, target.apply(nodes));
@@ -76,7 +78,8 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
     private static ElasticsearchReading read(Forecast forecast, Target target) {
         // This can take minutes, and the rules accept only shards that were read a moment ago.
         Optional<UpgradeReading> upgrade = Optional.empty();
-        if (UpgradeRule.needsFacts(forecast.cluster(), forecast.seen(), forecast.plan().bootstrap())) {
+        if (UpgradeRule.needsFacts(
+                forecast.cluster(), forecast.seen(), forecast.plan().bootstrap())) {
             Reply<UpgradeFacts> reply = UpgradeFactsReader.read(target);
             upgrade = Optional.of(new UpgradeReading(Instant.now(), Instant.now(), reply));
         }

@@ -16,8 +16,8 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
 
     /** A Secret as it will be. Can throw a DeniedException. */
     Optional<Secret> secret(String name) {
-        Optional<ObjectNode> file = file(Secret.class, name).flatMap(manifest -> ManifestSecret.read(manifest)
-                .map(secret -> {
+        Optional<ObjectNode> file = file(Secret.class, name)
+                .flatMap(manifest -> ManifestSecret.read(manifest).map(secret -> {
                     ObjectNode json = manifest.inNamespace();
                     json.remove("stringData");
                     return json.set("data", api.json(secret.getData()));
@@ -41,7 +41,8 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
     Optional<ResourceId> hiddenSourceOf(String secret) {
         return manifests.stream()
                 .filter(manifest -> secretOf(manifest).equals(Optional.of(secret)))
-                .filter(manifest -> !manifest.id().kind().equals("Secret") || ManifestSecret.read(manifest).isEmpty())
+                .filter(manifest -> !manifest.id().kind().equals("Secret")
+                        || ManifestSecret.read(manifest).isEmpty())
                 .map(Manifest::id)
                 .findFirst();
     }

@@ -23,9 +23,10 @@ final class KeystoreGeneration {
     /** The generation that the StatefulSets have. If it is not found, the result is one with which the nodes restart. */
     static OptionalInt of(ClusterSpec spec, Observation found) {
         Optional<PodInputs> stored = found.statefulSets().stream()
-                .flatMap(set -> StoredInputs.find(
+                .flatMap(
+                        set -> StoredInputs.find(
                                 found.revisions(), spec.asked(), Observation.poolOf(set), Observation.revisionOf(set))
-                        .stream())
+                                .stream())
                 .max(Comparator.comparing(inputs -> Objects.requireNonNullElse(inputs.secureSettingsGeneration(), 0)));
         if (stored.isPresent()) {
             Integer generation = stored.get().secureSettingsGeneration();

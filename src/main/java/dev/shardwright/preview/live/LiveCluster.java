@@ -55,8 +55,10 @@ public final class LiveCluster implements Baseline {
         List<ResourceReport> reports = new ArrayList<>();
         byNamespace.forEach((name, own) -> {
             boolean isNew = manifests.stream()
-                    .anyMatch(manifest -> manifest.id().kind().equals("Namespace") && manifest.id().name().equals(name));
-            reports.addAll(new NamespacePreview(new LiveNamespace(name, own, isNew, api), installation, client).reports());
+                    .anyMatch(manifest -> manifest.id().kind().equals("Namespace")
+                            && manifest.id().name().equals(name));
+            reports.addAll(
+                    new NamespacePreview(new LiveNamespace(name, own, isNew, api), installation, client).reports());
         });
         return reports;
     }

@@ -39,7 +39,9 @@ final class LiveNamespace {
         this.name = name;
         this.api = api;
         this.files = new FileObjects(
-                manifests.stream().filter(manifest -> !manifest.isOurs()).toList(), new NamespaceObjects(api, name), api);
+                manifests.stream().filter(manifest -> !manifest.isOurs()).toList(),
+                new NamespaceObjects(api, name),
+                api);
         for (Manifest manifest : manifests.stream().filter(Manifest::isOurs).toList()) {
             ApiServer.Resources kind =
                     ApiServer.Resources.of(Kinds.type(manifest.id().kind()).orElseThrow(), name);

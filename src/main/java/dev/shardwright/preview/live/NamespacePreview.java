@@ -54,7 +54,8 @@ final class NamespacePreview {
         List<ResourceReport> reports = new ArrayList<>();
         List<String> denied = new ArrayList<>();
         List<DryRun> affected = Stream.concat(
-                        namespace.others(ElasticCluster.class, denied::add).stream().filter(this::isClusterAffected),
+                        namespace.others(ElasticCluster.class, denied::add).stream()
+                                .filter(this::isClusterAffected),
                         namespace.others(Kibana.class, denied::add).stream().filter(this::isKibanaAffected))
                 .toList();
         if (!denied.isEmpty()) {
@@ -68,8 +69,10 @@ final class NamespacePreview {
         }
         affected.stream()
                 .map(this::report)
-                .filter(report -> !report.pools().isEmpty() || !report.blocked().isEmpty()
-                        || !report.problems().isEmpty() || report.change() == Change.UNKNOWN)
+                .filter(report -> !report.pools().isEmpty()
+                        || !report.blocked().isEmpty()
+                        || !report.problems().isEmpty()
+                        || report.change() == Change.UNKNOWN)
                 .forEach(reports::add);
         return reports;
     }
@@ -119,7 +122,9 @@ final class NamespacePreview {
             compareSpecs(run);
             return;
         }
-        if (findings.problems.isEmpty() && !findings.lacksNamespace && !forecast.cluster().getSpec().hibernate()) {
+        if (findings.problems.isEmpty()
+                && !findings.lacksNamespace
+                && !forecast.cluster().getSpec().hibernate()) {
             checkAdmission(forecast, findings);
         }
     }
@@ -156,9 +161,13 @@ final class NamespacePreview {
                 .compare(List.of(asFile(run.after().orElseThrow())))
                 .stream()
                 .filter(report -> report.id().equals(run.id()))
-                .forEach(report -> run.findings().add(run.change() == Change.UNKNOWN
-                        ? ResourceReport.of(run.id(), run.change()).problems(report.problems()).build()
-                        : report));
+                .forEach(report -> run.findings()
+                        .add(
+                                run.change() == Change.UNKNOWN
+                                        ? ResourceReport.of(run.id(), run.change())
+                                                .problems(report.problems())
+                                                .build()
+                                        : report));
     }
 
     private Manifest asFile(ObjectNode resource) {
@@ -183,12 +192,16 @@ final class NamespacePreview {
                 namespace.files());
     }
 
-    private List<SnapshotRepository> repositories(DryRun cluster, Function<DryRun, Optional<SnapshotRepository>> state) {
-        Consumer<String> denied = why -> cluster.findings().unchecked.add("the keys and identities that"
-                + " SnapshotRepositories give to the nodes: " + why + ". The preview can name restarts that do not happen");
+    private List<SnapshotRepository> repositories(
+            DryRun cluster, Function<DryRun, Optional<SnapshotRepository>> state) {
+        Consumer<String> denied = why -> cluster.findings()
+                .unchecked
+                .add("the keys and identities that" + " SnapshotRepositories give to the nodes: " + why
+                        + ". The preview can name restarts that do not happen");
         return ClusterResources.ranked(namespace.known(SnapshotRepository.class, denied).stream()
                 .flatMap(run -> state.apply(run).stream())
-                .filter(repository -> new ClusterRef(cluster.id().name()).equals(repository.getSpec().clusterRef()))
+                .filter(repository -> new ClusterRef(cluster.id().name())
+                        .equals(repository.getSpec().clusterRef()))
                 .toList());
     }
 
@@ -204,19 +217,27 @@ final class NamespacePreview {
 
     private boolean isKibanaAffected(DryRun run) {
         KibanaSpec spec = namespace.after(run, Kibana.class).orElseThrow().getSpec();
-        return spec.secureSettings().stream().map(SecureSettingsRef::secretName).anyMatch(namespace.files()::mayChangeSecret)
-                || clusterOf(spec).filter(cluster -> cluster.change() != Change.UNCHANGED).isPresent();
+        return spec.secureSettings().stream()
+                        .map(SecureSettingsRef::secretName)
+                        .anyMatch(namespace.files()::mayChangeSecret)
+                || clusterOf(spec)
+                        .filter(cluster -> cluster.change() != Change.UNCHANGED)
+                        .isPresent();
     }
 
     private void kibana(DryRun run) {
         Kibana kibana = namespace.after(run, Kibana.class).orElseThrow();
-        Optional<KibanaState> before = namespace.before(run, Kibana.class).map(old -> new KibanaState(
-                old,
-                clusterOf(old.getSpec()).flatMap(cluster -> namespace.before(cluster, ElasticCluster.class)),
-                name -> kibanaSecret(name, namespace.withoutFiles(), run.findings())));
+        Optional<KibanaState> before = namespace
+                .before(run, Kibana.class)
+                .map(old -> new KibanaState(
+                        old,
+                        clusterOf(old.getSpec()).flatMap(cluster -> namespace.before(cluster, ElasticCluster.class)),
+                        name -> kibanaSecret(name, namespace.withoutFiles(), run.findings())));
         KibanaState after = new KibanaState(
                 kibana,
-                clusterOf(kibana.getSpec()).flatMap(DryRun::after).map(json -> api.typed(json, ElasticCluster.class))
+                clusterOf(kibana.getSpec())
+                        .flatMap(DryRun::after)
+                        .map(json -> api.typed(json, ElasticCluster.class))
                         .or(() -> before.flatMap(KibanaState::cluster)),
                 name -> kibanaSecret(name, namespace.files(), run.findings()));
         ResourceReportBuilder report = ResourceReport.of(run.id(), run.change());

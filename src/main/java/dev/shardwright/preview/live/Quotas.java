@@ -48,7 +48,8 @@ final class Quotas {
             return;
         }
         Quantity hard = quota.getSpec().getHard().get(resource);
-        Map<String, Quantity> used = quota.getStatus() == null ? Map.of() : quota.getStatus().getUsed();
+        Map<String, Quantity> used =
+                quota.getStatus() == null ? Map.of() : quota.getStatus().getUsed();
         BigDecimal free = hard.getNumericalAmount()
                 .subtract(used.getOrDefault(resource, new Quantity("0")).getNumericalAmount())
                 .subtract(claimed.getOrDefault(List.of(name, resource), BigDecimal.ZERO));
@@ -67,7 +68,9 @@ final class Quotas {
         long overlap = Math.min(
                 forecast.cluster().getSpec().update().maxSurge(),
                 forecast.with(Intent.Create).count());
-        Stream<BigDecimal> ending = Stream.concat(forecast.with(Intent.Restart), forecast.with(Intent.Remove).skip(overlap))
+        Stream<BigDecimal> ending = Stream.concat(
+                        forecast.with(Intent.Restart),
+                        forecast.with(Intent.Remove).skip(overlap))
                 .flatMap(node -> node.view().pod().stream())
                 .map(pod -> QuotaUsage.ofPod(resource, pod.getSpec()).negate());
         Stream<BigDecimal> starting = Stream.concat(forecast.with(Intent.Restart), forecast.with(Intent.Create))
@@ -81,7 +84,11 @@ final class Quotas {
                 .filter(node -> node.intent() != Intent.Remove)
                 .map(node -> ofVolume(
                         resource,
-                        forecast.cluster().getSpec().pool(node.pool()).orElseThrow().storage(),
+                        forecast.cluster()
+                                .getSpec()
+                                .pool(node.pool())
+                                .orElseThrow()
+                                .storage(),
                         node.view().claim()))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }

@@ -24,10 +24,7 @@ import java.util.Optional;
  *
  * @param zones the copy that the operator keeps in the namespace, because few users may read Kubernetes nodes
  */
-public record ReadState(
-        Map<String, Optional<Secret>> secrets,
-        Map<String, String> zones,
-        ElasticsearchReading reading)
+public record ReadState(Map<String, Optional<Secret>> secrets, Map<String, String> zones, ElasticsearchReading reading)
         implements ExternalState {
 
     public Observation observe(ElasticCluster cluster, Children objects) {

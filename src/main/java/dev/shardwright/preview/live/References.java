@@ -28,7 +28,12 @@ final class References {
             if (run.is(ElasticUser.class)) {
                 spec.remove("secretName"); // the operator creates this one
             }
-            new References(namespace, run.findings()).visit("spec", spec, Kinds.schema(Kinds.type(run.id().kind()).orElseThrow()).at("/properties/spec"));
+            new References(namespace, run.findings())
+                    .visit(
+                            "spec",
+                            spec,
+                            Kinds.schema(Kinds.type(run.id().kind()).orElseThrow())
+                                    .at("/properties/spec"));
         });
     }
 
@@ -42,7 +47,8 @@ final class References {
             }
             if (field.equals("secretName") || field.endsWith("SecretName")) {
                 secret(path + "." + field, part.asText());
-            } else if (field.equals("clusterRef") && part.path("namespace").asText(namespace.name()).equals(namespace.name())) {
+            } else if (field.equals("clusterRef")
+                    && part.path("namespace").asText(namespace.name()).equals(namespace.name())) {
                 cluster(path + "." + field, part.path("name").asText());
             } else {
                 visit(path + "." + field, part, described);
@@ -52,7 +58,8 @@ final class References {
 
     private void secret(String field, String name) {
         try {
-            if (!namespace.files().mayChangeSecret(name) && namespace.files().secret(name).isEmpty()) {
+            if (!namespace.files().mayChangeSecret(name)
+                    && namespace.files().secret(name).isEmpty()) {
                 findings.problem(
                         ConditionReason.SecretMissing,
                         field + ": there is no Secret " + name + " in this namespace: create it, or correct the name");
@@ -65,7 +72,8 @@ final class References {
     /** Only a warning, because the resource waits for its cluster, which other files may contain. */
     private void cluster(String field, String name) {
         List<String> denied = new ArrayList<>();
-        if (namespace.known(ElasticCluster.class, denied::add).stream().anyMatch(run -> run.id().name().equals(name))) {
+        if (namespace.known(ElasticCluster.class, denied::add).stream()
+                .anyMatch(run -> run.id().name().equals(name))) {
             return;
         }
         if (denied.isEmpty()) {

@@ -42,7 +42,9 @@ final class JsonPreview {
                 .put("nodes", report.nodes());
         ArrayNode pools = resource.putArray("pools");
         for (PoolChange change : report.pools()) {
-            ObjectNode pool = pools.addObject().put("pool", change.pool()).put("action", change.action().word());
+            ObjectNode pool = pools.addObject()
+                    .put("pool", change.pool())
+                    .put("action", change.action().word());
             change.nodes().forEach(pool.putArray("nodes")::add);
             change.causes().forEach(pool.putArray("causes")::add);
         }

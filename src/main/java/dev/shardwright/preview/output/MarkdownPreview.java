@@ -30,7 +30,8 @@ final class MarkdownPreview {
             text.setLength(text.lastIndexOf("\n", LONGEST));
             text.append("\n\nThe rest is left out, because it is too long for a comment. Use `--output text`.\n");
         }
-        preview.unchecked().forEach(what -> text.append("\nNot checked: ").append(what).append(".\n"));
+        preview.unchecked()
+                .forEach(what -> text.append("\nNot checked: ").append(what).append(".\n"));
         return text.toString();
     }
 
@@ -40,7 +41,8 @@ final class MarkdownPreview {
         report.problems().forEach(problem -> text.append(item("**error**", Wording.withPlace(problem))));
         for (PoolChange pool : report.pools()) {
             text.append(item("**" + pool.action().word() + " " + pool.nodes().size() + "** in", pool.pool()));
-            pool.causes().forEach(cause -> text.append("  - ").append(code(cause)).append('\n'));
+            pool.causes()
+                    .forEach(cause -> text.append("  - ").append(code(cause)).append('\n'));
         }
         report.blocked().forEach(why -> text.append(item("**blocked**", why)));
         report.notes().forEach(note -> text.append(item("note", note)));

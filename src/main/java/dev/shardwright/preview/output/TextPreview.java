@@ -20,7 +20,8 @@ final class TextPreview {
             lines.addAll(pools(report.pools()));
             report.blocked().forEach(text -> lines.add("  blocked: " + text));
             report.notes().forEach(text -> lines.add("  note: " + text));
-            report.warnings().forEach(warning -> lines.add("  warning: " + warning.message() + " [" + warning.reason() + "]"));
+            report.warnings()
+                    .forEach(warning -> lines.add("  warning: " + warning.message() + " [" + warning.reason() + "]"));
             report.unchecked().forEach(text -> lines.add("  not checked: " + text));
             lines.add("");
         }
@@ -31,7 +32,8 @@ final class TextPreview {
 
     private static List<String> pools(List<PoolChange> pools) {
         int names = pools.stream().mapToInt(pool -> pool.pool().length()).max().orElse(0);
-        int actions = pools.stream().mapToInt(pool -> action(pool).length()).max().orElse(0);
+        int actions =
+                pools.stream().mapToInt(pool -> action(pool).length()).max().orElse(0);
         List<String> lines = new ArrayList<>();
         for (PoolChange pool : pools) {
             String start = ("  %-" + (names + 3) + "s%-" + (actions + 3) + "s").formatted(pool.pool(), action(pool));
@@ -39,7 +41,8 @@ final class TextPreview {
                 lines.add(start.stripTrailing());
             }
             for (int i = 0; i < pool.causes().size(); i++) {
-                lines.add((i == 0 ? start : " ".repeat(start.length())) + pool.causes().get(i));
+                lines.add((i == 0 ? start : " ".repeat(start.length()))
+                        + pool.causes().get(i));
             }
         }
         return lines;

@@ -24,7 +24,8 @@ record Wording(Preview preview) {
         String shown = text.length() > LONGEST_LINE ? text.substring(0, LONGEST_LINE) + "..." : text;
         return INVISIBLE
                 .matcher(shown)
-                .replaceAll(found -> Matcher.quoteReplacement("\\u%04x".formatted(found.group().codePointAt(0))));
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        "\\u%04x".formatted(found.group().codePointAt(0))));
     }
 
     static String withPlace(Finding finding) {
@@ -38,13 +39,14 @@ record Wording(Preview preview) {
 
     /** The first line of a report. It has no text from the files. */
     String result() {
-        String result = switch (preview.result()) {
-            case Invalid -> "Invalid: " + count(problems(), "problem") + " must be corrected";
-            case Disruptive -> "Nodes restart or go";
-            case Unknown -> "Nodes may restart: not everything could be compared";
-            case NoRestart -> "Nothing restarts";
-            case Valid -> "Valid. Nothing was compared";
-        };
+        String result =
+                switch (preview.result()) {
+                    case Invalid -> "Invalid: " + count(problems(), "problem") + " must be corrected";
+                    case Disruptive -> "Nodes restart or go";
+                    case Unknown -> "Nodes may restart: not everything could be compared";
+                    case NoRestart -> "Nothing restarts";
+                    case Valid -> "Valid. Nothing was compared";
+                };
         int quiet = preview.reports().size() - shown().size();
         if (quiet == 0) {
             return result + ".";
@@ -72,7 +74,9 @@ record Wording(Preview preview) {
                     .mapToInt(pool -> pool.nodes().size())
                     .sum();
             if (nodes > 0) {
-                String all = action == Action.ADD ? count(nodes, unit) : nodes + " of " + count(Math.max(nodes, report.nodes()), unit);
+                String all = action == Action.ADD
+                        ? count(nodes, unit)
+                        : nodes + " of " + count(Math.max(nodes, report.nodes()), unit);
                 effects.add((effects.isEmpty() ? all : String.valueOf(nodes)) + " " + verb(action, nodes));
             }
         }

@@ -56,7 +56,8 @@ final class CelPrograms {
         method(cel, "getQuery", CelUrl.class, CelUrl::parameters);
         function(cel, "isQuantity", text -> CelQuantity.parse(text).isPresent());
         function(cel, "quantity", text -> CelQuantity.parse(text).orElseThrow());
-        method(cel, "asApproximateFloat", CelQuantity.class, quantity -> quantity.amount().doubleValue());
+        method(cel, "asApproximateFloat", CelQuantity.class, quantity -> quantity.amount()
+                .doubleValue());
         comparison(cel, "compareTo", CelQuantity::comparedWith);
         comparison(cel, "isLessThan", (one, other) -> one.comparedWith(other) < 0);
         comparison(cel, "isGreaterThan", (one, other) -> one.comparedWith(other) > 0);

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /** A quantity in a rule of a CRD, as the API server reads it. It accepts more than the operator does, such as -1 and Gi. */
 record CelQuantity(BigDecimal amount) {
-    private static final Pattern FORM = Pattern.compile(
-            "([+-]?)([0-9]*)(?:[.]([0-9]*))?(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?[0-9]{1,8}))?");
+    private static final Pattern FORM =
+            Pattern.compile("([+-]?)([0-9]*)(?:[.]([0-9]*))?(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?[0-9]{1,8}))?");
 
     /** Each is a thousand times the one before it. The space stands for no suffix. */
     private static final String DECIMAL = "num kMGTPE";

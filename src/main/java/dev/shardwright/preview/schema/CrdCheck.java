@@ -44,7 +44,9 @@ public final class CrdCheck {
                         ? StructureCheck.of(resource.get("spec"), spec)
                         : List.of(Violation.invalid("spec", "is missing: add it")));
         // A rule that reads a misspelled or invalid field would report a problem that is only a consequence.
-        return found.isEmpty() ? RuleCheck.of(stored(resource), MissingNode.getInstance(), Kinds.schema(resource)) : found;
+        return found.isEmpty()
+                ? RuleCheck.of(stored(resource), MissingNode.getInstance(), Kinds.schema(resource))
+                : found;
     }
 
     /**

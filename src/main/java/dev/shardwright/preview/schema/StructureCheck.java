@@ -95,7 +95,9 @@ final class StructureCheck {
         }
         for (JsonNode required : schema.path("required")) {
             String name = required.asText();
-            if (!object.hasNonNull(name) && !Schemas.ofField(schema, name).has("default") && !misspelled.contains(name)) {
+            if (!object.hasNonNull(name)
+                    && !Schemas.ofField(schema, name).has("default")
+                    && !misspelled.contains(name)) {
                 refuse(Schemas.pathOf(path, name), "is missing: add it");
             }
         }
@@ -113,7 +115,9 @@ final class StructureCheck {
                 refuse(path + "[" + i + "]", "is in the list twice: remove one");
             }
             if (type.equals("map") && !keys.add(Schemas.keyOf(schema, entry))) {
-                refuse(path + "[" + i + "]", Schemas.keyOf(schema, entry) + " is in the list twice: rename or remove one");
+                refuse(
+                        path + "[" + i + "]",
+                        Schemas.keyOf(schema, entry) + " is in the list twice: rename or remove one");
             }
         }
         size(list.size(), schema, "Items", path);

@@ -87,18 +87,27 @@ public final class ClientKubernetes implements Kubernetes {
 
     private boolean isInstalled(Kind<?> kind) {
         APIResourceList served = call(() -> client.getApiResources(kind.apiVersion()));
-        return served != null && served.getResources().stream().anyMatch(resource -> resource.getName().equals(kind.plural()));
+        return served != null
+                && served.getResources().stream()
+                        .anyMatch(resource -> resource.getName().equals(kind.plural()));
     }
 
     @Override
     public List<Secret> helmRecords(String release) {
-        return call(() -> client.secrets().inNamespace(namespace).withLabels(HelmReleases.labels(release)).list()).getItems();
+        return call(() -> client.secrets()
+                        .inNamespace(namespace)
+                        .withLabels(HelmReleases.labels(release))
+                        .list())
+                .getItems();
     }
 
     @Override
     public Optional<String> lastWarning(HasMetadata object) {
         try {
-            return client.v1().events().inNamespace(namespace)
+            return client
+                    .v1()
+                    .events()
+                    .inNamespace(namespace)
                     .withFields(Map.of("involvedObject.uid", Metadata.uid(object), "type", "Warning"))
                     .list()
                     .getItems()
@@ -111,7 +120,8 @@ public final class ClientKubernetes implements Kubernetes {
     }
 
     private static String time(Event event) {
-        return Objects.requireNonNullElse(event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
+        return Objects.requireNonNullElse(
+                event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
     }
 
     @Override
@@ -132,8 +142,7 @@ public final class ClientKubernetes implements Kubernetes {
         if (stored == null || !Metadata.version(stored).equals(Metadata.version(object))) {
             throw KubernetesFailure.outdated(object);
         }
-        call(() -> document(kind, Edits.applied(Json.of(stored), object))
-                .update());
+        call(() -> document(kind, Edits.applied(Json.of(stored), object)).update());
     }
 
     @Override
@@ -173,15 +182,16 @@ public final class ClientKubernetes implements Kubernetes {
     @Override
     public Optional<Boolean> hasOperator() {
         try {
-            return Optional.of(client
-                    .leases()
-                    .inAnyNamespace()
-                    .withField("metadata.name", "shardwright-operator")
-                    .list()
-                    .getItems()
-                    .stream()
-                    .map(lease -> lease.getSpec().getHolderIdentity())
-                    .anyMatch(holder -> holder != null && !holder.isEmpty()));
+            return Optional.of(
+                    client
+                            .leases()
+                            .inAnyNamespace()
+                            .withField("metadata.name", "shardwright-operator")
+                            .list()
+                            .getItems()
+                            .stream()
+                            .map(lease -> lease.getSpec().getHolderIdentity())
+                            .anyMatch(holder -> holder != null && !holder.isEmpty()));
         } catch (KubernetesClientException e) {
             return Optional.empty();
         }
@@ -198,7 +208,8 @@ public final class ClientKubernetes implements Kubernetes {
         return kind.isNamespaced() ? ofKind(kind).inNamespace(namespace) : ofKind(kind);
     }
 
-    private MixedOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+    private MixedOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             ofKind(Kind<?> kind) {
         return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
                 .withGroup(kind.group())

@@ -84,7 +84,8 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
                 case Reply.Answer<Contact>(var contact) -> {
                     return contact;
                 }
-                case Reply.Failure<Contact>(var problem, var message) -> last = Reply.failure(problem, pod + ": " + message);
+                case Reply.Failure<Contact>(var problem, var message) ->
+                    last = Reply.failure(problem, pod + ": " + message);
             }
         }
         return new Contact(last, Optional.empty());
@@ -95,7 +96,8 @@ public record Observer(Kubernetes kubernetes, PodConnections connections) {
     }
 
     /** Sends a request to one pod, with the first login that it does not refuse. */
-    public <T> Reply<T> ask(Namespace namespace, String pod, List<PodLogin> logins, Function<TakeoverApi, Reply<T>> question) {
+    public <T> Reply<T> ask(
+            Namespace namespace, String pod, List<PodLogin> logins, Function<TakeoverApi, Reply<T>> question) {
         Optional<Pod> running = namespace.get(Kind.POD, pod).filter(Pods::isRunning);
         Reply<T> last = Reply.failure(FailureKind.NO_ENDPOINT, "The pod does not run.");
         for (PodLogin login : running.isPresent() ? logins : List.<PodLogin>of()) {

@@ -44,7 +44,9 @@ record KeptKeys(Map<String, String> current, Set<String> earlier) {
                 .filter(key -> key.length() >= KibanaNames.SHORTEST_KEY)
                 .ifPresent(key -> keys.put(name, key)));
         return new KeptKeys(
-                keys, new LinkedHashSet<>(OldKibana.list(Data.text(secret, KibanaNames.EARLIER_KEYS).orElse(""))));
+                keys,
+                new LinkedHashSet<>(OldKibana.list(
+                        Data.text(secret, KibanaNames.EARLIER_KEYS).orElse(""))));
     }
 
     /** Returns the keys of one of the operator's Kibanas. They are empty while its Secret is missing. */
@@ -89,7 +91,9 @@ record KeptKeys(Map<String, String> current, Set<String> earlier) {
 
     Secret storedIn(Optional<Secret> existing, String name) {
         Secret secret = Data.with(existing.orElseGet(() -> Data.newSecret(name, Map.of(LABEL, "true"))), current);
-        return earlier.isEmpty() ? secret : Data.with(secret, KibanaNames.EARLIER_KEYS, Json.of(earlier).toString());
+        return earlier.isEmpty()
+                ? secret
+                : Data.with(secret, KibanaNames.EARLIER_KEYS, Json.of(earlier).toString());
     }
 
     /** The keys must not reach a message. */

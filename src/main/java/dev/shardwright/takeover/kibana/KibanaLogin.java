@@ -68,9 +68,11 @@ final class KibanaLogin {
         if (Json.entry(users, "secretName", name).isMissingNode()) {
             users.addObject().put("secretName", name);
         }
-        return ofCluster.get(Kind.SECRET, name).orElseGet(() -> Data.with(
-                Data.newSecret(name, Map.of(TakeoverRecord.LABEL, record.cluster())),
-                Map.of("username", "kibana-" + namespace, "password", random(), "roles", "kibana_system")));
+        return ofCluster
+                .get(Kind.SECRET, name)
+                .orElseGet(() -> Data.with(
+                        Data.newSecret(name, Map.of(TakeoverRecord.LABEL, record.cluster())),
+                        Map.of("username", "kibana-" + namespace, "password", random(), "roles", "kibana_system")));
     }
 
     /**
@@ -81,30 +83,37 @@ final class KibanaLogin {
     static Optional<String> address(TakeoverRecord record, List<HasMetadata> secrets, List<Service> oldServices) {
         JsonNode tls = record.resource().at("/spec/http/tls");
         Optional<CertificateInfo> certificate = secrets.stream()
-                .filter(secret -> secret instanceof Secret && Metadata.name(secret).equals(tls.path("secretName").asText()))
+                .filter(secret -> secret instanceof Secret
+                        && Metadata.name(secret).equals(tls.path("secretName").asText()))
                 .flatMap(secret -> Data.text(secret, "tls.crt").flatMap(CertificateInfo::parse).stream())
                 .findFirst();
         Stream<String> old = oldServices.stream()
-                .filter(service -> service.getSpec().getPorts().stream().anyMatch(port -> port.getPort() == Names.HTTP_PORT))
+                .filter(service ->
+                        service.getSpec().getPorts().stream().anyMatch(port -> port.getPort() == Names.HTTP_PORT))
                 .map(Metadata::name);
         return Stream.concat(Stream.of(Names.httpService(record.cluster())), old)
                 .flatMap(service -> Stream.of(".svc", "", ".svc.cluster.local")
                         .map(domain -> service + "." + clusterNamespace(record) + domain))
                 .filter(host -> certificate.map(known -> known.covers(host)).orElse(true))
                 .findFirst()
-                .map(host -> (tls.path("disabled").asBoolean() ? "http://" : "https://") + host + ":" + Names.HTTP_PORT);
+                .map(host ->
+                        (tls.path("disabled").asBoolean() ? "http://" : "https://") + host + ":" + Names.HTTP_PORT);
     }
 
     /** Returns the Secret for external.credentialsSecretName. It is empty if the user's Secret is missing. */
     static Optional<Secret> credentials(TakeoverRecord record, Namespace ofCluster, KibanaMove move) {
-        Map<String, String> texts = new TreeMap<>(Map.of("url", move.resource().at("/spec/external/url").asText()));
+        Map<String, String> texts = new TreeMap<>(
+                Map.of("url", move.resource().at("/spec/external/url").asText()));
         DataKey.ofSecret(Names.httpCertificates(record.cluster()), "ca.crt")
                 .text(ofCluster)
                 .filter(pem -> !pem.isBlank())
                 .ifPresent(pem -> texts.put("ca.crt", pem));
-        return ofCluster.get(Kind.SECRET, record.cluster() + USER + move.namespace()).map(user -> {
-            Stream.of("username", "password").forEach(key -> texts.put(key, Data.text(user, key).orElse("")));
-            return Data.with(Data.newSecret(secretName(record, move.namespace()), Map.of()), texts);
-        });
+        return ofCluster
+                .get(Kind.SECRET, record.cluster() + USER + move.namespace())
+                .map(user -> {
+                    Stream.of("username", "password")
+                            .forEach(key -> texts.put(key, Data.text(user, key).orElse("")));
+                    return Data.with(Data.newSecret(secretName(record, move.namespace()), Map.of()), texts);
+                });
     }
 }

@@ -82,8 +82,8 @@ final class KibanaProposal {
         ObjectNode resource = found.get();
         resource.remove("status");
         resource.withObject("/metadata").retain("name", "labels", "annotations").put("namespace", namespace);
-        KibanaMove move = new KibanaMove(
-                old.isOfEck(), old.name(), !old.keys().equals(keys.current()), services(), resource);
+        KibanaMove move =
+                new KibanaMove(old.isOfEck(), old.name(), !old.keys().equals(keys.current()), services(), resource);
         ObjectNode spec = resource.withObject("/spec");
         cluster(spec, copies);
         keys(spec, keys);
@@ -95,10 +95,12 @@ final class KibanaProposal {
     }
 
     private Optional<ObjectNode> converted() {
-        Stream<HasMetadata> named = old.namespace().all(List.of(Kind.CONFIG_MAP, Kind.SECRET, Kind.SERVICE_ACCOUNT)).stream();
+        Stream<HasMetadata> named =
+                old.namespace().all(List.of(Kind.CONFIG_MAP, Kind.SECRET, Kind.SERVICE_ACCOUNT)).stream();
         try {
-            Conversion conversion = Converter.convertKibana(
-                    Stream.concat(Stream.of(old.definition()), named).map(Json::of).toList());
+            Conversion conversion = Converter.convertKibana(Stream.concat(Stream.of(old.definition()), named)
+                    .map(Json::of)
+                    .toList());
             Warning.lines(conversion.warnings()).forEach(findings::change);
             return Optional.of(conversion.resources().getFirst());
         } catch (InvalidManifestException e) {
@@ -115,8 +117,8 @@ final class KibanaProposal {
                     .filter(other -> !old.deployment().equals(Optional.of(other)))
                     .anyMatch(other -> Selectors.matches(Selectors.of(service), OldKibana.podLabels(other)));
             if (isShared) {
-                findings.change(Metadata.title(service) + " selects " + old + " and other pods, so it keeps its selector."
-                        + " Let it select the new pods yourself.");
+                findings.change(Metadata.title(service) + " selects " + old
+                        + " and other pods, so it keeps its selector." + " Let it select the new pods yourself.");
             } else {
                 names.add(Metadata.name(service));
             }
@@ -134,14 +136,20 @@ final class KibanaProposal {
         spec.remove("userSecretSuffix");
         List<HasMetadata> known = new ArrayList<>(copies);
         known.addAll(own.all(Kind.SECRET));
-        Optional<String> address = KibanaLogin.address(record, known, facts.source().services(own));
+        Optional<String> address =
+                KibanaLogin.address(record, known, facts.source().services(own));
         String login = KibanaLogin.secretName(record, namespace);
-        spec.putObject("external").put("url", address.orElse("https://elasticsearch.invalid")).put("credentialsSecretName", login);
+        spec.putObject("external")
+                .put("url", address.orElse("https://elasticsearch.invalid"))
+                .put("credentialsSecretName", login);
         String cause = old + " is in another namespace than its cluster, so it uses that as an external one";
         if (address.isEmpty()) {
             findings.obstacle(cause + ", and checks its name. The cluster's certificate has no name such as <service>."
                     + own.name() + ".svc. Name one that has it in spec.http.tls.secretName." + WAY_OUT);
-        } else if (record.resource().at("/spec/http/tls/clientAuthentication").asText().equals("Required")) {
+        } else if (record.resource()
+                .at("/spec/http/tls/clientAuthentication")
+                .asText()
+                .equals("Required")) {
             findings.obstacle(cause + ", without a client certificate. Set spec.http.tls.clientAuthentication to"
                     + " Optional." + WAY_OUT);
         } else {
@@ -153,7 +161,8 @@ final class KibanaProposal {
     private void keys(ObjectNode spec, KeptKeys keys) {
         String secret = KeptKeys.secretName(record, namespace);
         spec.put("encryptionKeysSecretName", secret);
-        if (!keys.earlier().isEmpty() && Json.entry(spec.path("secureSettings"), "secretName", secret).isMissingNode()) {
+        if (!keys.earlier().isEmpty()
+                && Json.entry(spec.path("secureSettings"), "secretName", secret).isMissingNode()) {
             ObjectNode reference = spec.withArray("secureSettings").addObject().put("secretName", secret);
             reference.putArray("entries").addObject().put("key", KibanaNames.EARLIER_KEYS);
         }
@@ -163,13 +172,15 @@ final class KibanaProposal {
         JsonNode tls = move.resource().at("/spec/http/tls");
         if (old.hasTls() == tls.path("disabled").asBoolean()) {
             findings.obstacle("The clients of " + old + " use " + (old.hasTls() ? "https" : "http")
-                    + ". Set spec.http.tls.disabled of the new Kibana to " + !old.hasTls() + ", and change it afterwards.");
+                    + ". Set spec.http.tls.disabled of the new Kibana to " + !old.hasTls()
+                    + ", and change it afterwards.");
             return;
         }
         boolean isUsers = old.namespace()
                 .get(Kind.SECRET, tls.path("secretName").asText())
                 .filter(secret -> Data.text(secret, "tls.key").isPresent())
-                .filter(secret -> HelmReleases.of(secret).isEmpty() && !Metadata.name(secret).equals(keptCertificate(move)))
+                .filter(secret -> HelmReleases.of(secret).isEmpty()
+                        && !Metadata.name(secret).equals(keptCertificate(move)))
                 .isPresent();
         if (!old.hasTls() || isUsers) {
             return;
@@ -180,19 +191,23 @@ final class KibanaProposal {
             names.addAll(List.of(service, service + "." + namespace, service + "." + namespace + ".svc"));
         }
         Map<String, String> files = old.certificate();
-        Optional<CertificateInfo> info = Optional.ofNullable(files.get("tls.crt")).flatMap(CertificateInfo::parse);
+        Optional<CertificateInfo> info =
+                Optional.ofNullable(files.get("tls.crt")).flatMap(CertificateInfo::parse);
         ObjectNode wanted = move.resource().withObject("/spec/http").putObject("tls");
         String trust = "ca.crt of Secret " + KibanaNames.httpCertificates(move.name());
         if (info.isEmpty() || isUnusable(files)) {
             wanted.set("subjectAltNames", Json.of(names));
-            findings.change("The certificate of " + old + " is not a valid one in PEM format, so the operator issues one."
-                    + " Let its clients trust " + trust + ".");
+            findings.change(
+                    "The certificate of " + old + " is not a valid one in PEM format, so the operator issues one."
+                            + " Let its clients trust " + trust + ".");
             return;
         }
         wanted.put("secretName", keptCertificate(move));
         boolean isNextToCluster = namespace.equals(facts.namespace().name());
         Map<String, String> labels = isNextToCluster ? Map.of(TakeoverRecord.LABEL, record.cluster()) : Map.of();
-        Secret copy = old.namespace().get(Kind.SECRET, keptCertificate(move)).orElse(Data.newSecret(keptCertificate(move), labels));
+        Secret copy = old.namespace()
+                .get(Kind.SECRET, keptCertificate(move))
+                .orElse(Data.newSecret(keptCertificate(move), labels));
         secrets.add(Data.with(copy, files));
         names.addAll(info.get().hosts());
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -200,7 +215,8 @@ final class KibanaProposal {
         findings.note("The clients of " + old + " get the same certificate. Nobody renews it, and it ends on "
                 + info.get().notAfter() + ". Before that, let the operator issue one with the same names, and let the"
                 + " clients trust " + trust + ":\n  "
-                + commands.kubectl("patch", Kind.KIBANA.resource(), move.name(), "--type=merge", "-p", patch.toString()));
+                + commands.kubectl(
+                        "patch", Kind.KIBANA.resource(), move.name(), "--type=merge", "-p", patch.toString()));
     }
 
     private boolean isUnusable(Map<String, String> files) {
@@ -228,12 +244,14 @@ final class KibanaProposal {
             boolean hasKeys = KeptKeys.secretOf(other).equals(KeptKeys.secretName(record, namespace))
                     || KeptKeys.of(other, place).first().equals(keys.first());
             if (hasName && !hasCluster && !(cluster == null && hasKeys)) {
-                findings.obstacle("The operator's Kibana " + move.name() + " in namespace " + namespace + " shows another"
-                        + " cluster. Give the new one another name in the output of --print-resource, and name that with --file.");
+                findings.obstacle(
+                        "The operator's Kibana " + move.name() + " in namespace " + namespace + " shows another"
+                                + " cluster. Give the new one another name in the output of --print-resource, and name that with --file.");
             } else if (hasCluster && !hasKeys) {
-                findings.obstacle("The operator's Kibana " + Metadata.name(other) + " does not have the encryption keys of "
-                        + old + ". Delete it: the takeover creates one with these keys.\n  "
-                        + commands.kubectl("delete", Kind.KIBANA.resource(), Metadata.name(other)));
+                findings.obstacle(
+                        "The operator's Kibana " + Metadata.name(other) + " does not have the encryption keys of "
+                                + old + ". Delete it: the takeover creates one with these keys.\n  "
+                                + commands.kubectl("delete", Kind.KIBANA.resource(), Metadata.name(other)));
             }
         }
         String name = move.name();
@@ -246,7 +264,8 @@ final class KibanaProposal {
                         place.get(Kind.DEPLOYMENT, KibanaNames.deployment(name)).stream(),
                         place.get(Kind.SERVICE, KibanaNames.service(name)).stream(),
                         secretNames
-                                .filter(secret -> move.resource().at("/spec").has("clusterRef") || !secret.equals(KibanaNames.user(name)))
+                                .filter(secret -> move.resource().at("/spec").has("clusterRef")
+                                        || !secret.equals(KibanaNames.user(name)))
                                 .flatMap(secret -> place.get(Kind.SECRET, secret).stream()))
                 .flatMap(objects -> objects)
                 .filter(object -> !Metadata.owners(object, Kind.KIBANA).contains(name))
@@ -269,19 +288,23 @@ final class KibanaProposal {
         Predicate<LabelSelector> isLost =
                 selector -> Selectors.matches(selector, old.podLabels()) && !Selectors.matches(selector, ours);
         Stream<HasMetadata> rules = Stream.concat(
-                place.all(Kind.NETWORK_POLICY).stream().filter(policy -> Policies.podSelectors(policy).stream().anyMatch(isLost)),
-                place.all(Kind.BUDGET).stream().filter(budget -> isLost.test(budget.getSpec().getSelector())));
+                place.all(Kind.NETWORK_POLICY).stream()
+                        .filter(policy -> Policies.podSelectors(policy).stream().anyMatch(isLost)),
+                place.all(Kind.BUDGET).stream()
+                        .filter(budget -> isLost.test(budget.getSpec().getSelector())));
         rules.forEach(rule -> findings.change(Metadata.title(rule) + " selects the pods of " + old
                 + ", and not the new ones. Write the same rule for the label " + label + "."));
         for (HorizontalPodAutoscaler scaler : place.all(Kind.AUTOSCALER)) {
             CrossVersionObjectReference target = scaler.getSpec().getScaleTargetRef();
             Kind<?> kind = old.isOfEck() ? Kind.ECK_KIBANA : Kind.DEPLOYMENT;
-            if (target.getName().equals(old.name()) && kind.is(Objects.toString(target.getApiVersion(), ""), target.getKind())) {
+            if (target.getName().equals(old.name())
+                    && kind.is(Objects.toString(target.getApiVersion(), ""), target.getKind())) {
                 findings.change(Metadata.title(scaler) + " scales " + old + ", and not the new one. Change its"
                         + " scaleTargetRef afterwards.");
             }
         }
-        if (old.isOfEck() && place.get(Kind.SECRET, old.name() + "-kb-policy-config").isPresent()) {
+        if (old.isOfEck()
+                && place.get(Kind.SECRET, old.name() + "-kb-policy-config").isPresent()) {
             findings.change("A StackConfigPolicy has settings for " + old + ", and only ECK applies it. Add them to"
                     + " config or secureSettings of the new Kibana.");
         }
@@ -292,7 +315,8 @@ final class KibanaProposal {
         if (!old.hasPods()) {
             return;
         }
-        if (hasTokenOfEck(old, facts) || !facts.source().front(facts.namespace()).security().isEnabled()) {
+        if (hasTokenOfEck(old, facts)
+                || !facts.source().front(facts.namespace()).security().isEnabled()) {
             findings.change(old + " cannot log in to the new nodes. It is unavailable from when the cluster's Service"
                     + " selects them" + ready + ", which starts after the last node has moved.");
         } else if (move.stopsFirst()) {

@@ -6,8 +6,8 @@ import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
-import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.objects.Selectors;
+import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.FinishPlan;
 import dev.shardwright.takeover.plan.InterferenceRule;
@@ -45,14 +45,16 @@ public final class KibanaRemoval {
         List<OldKibana> left = new ArrayList<>();
         record.kibanas().forEach(move -> OldKibana.of(move, steps.place(move)).ifPresent(left::add));
         if (!left.isEmpty()) {
-            steps.next().ifPresent(step -> obstacles.add("The old Kibana cannot be deleted, because the new one does not"
-                    + " replace it any more. This is missing: " + step.line()));
+            steps.next()
+                    .ifPresent(step -> obstacles.add("The old Kibana cannot be deleted, because the new one does not"
+                            + " replace it any more. This is missing: " + step.line()));
         }
         for (OldKibana old : left) {
             InterferenceRule.tracker(old.definition())
                     .filter(tool -> !gitOpsRemoved)
                     .ifPresent(tool -> obstacles.add(tool + " has applied " + old + ". If it does so again, that takes"
-                            + " its Service back. Take it out of " + tool + ", without pruning, and add --gitops-removed."));
+                            + " its Service back. Take it out of " + tool
+                            + ", without pruning, and add --gitops-removed."));
             HelmReleases.of(old.definition()).ifPresent(release -> release(old, release, left));
             deleted.add(old.definition());
             dependents(old);
@@ -62,7 +64,9 @@ public final class KibanaRemoval {
 
     /** Returns the namespace of the cluster as it is after this removal. */
     public Namespace rest() {
-        Set<String> gone = Stream.concat(deleted.stream(), dependents.stream()).map(Metadata::uid).collect(Collectors.toSet());
+        Set<String> gone = Stream.concat(deleted.stream(), dependents.stream())
+                .map(Metadata::uid)
+                .collect(Collectors.toSet());
         List<HasMetadata> objects = ofCluster.all(Kind.ALL);
         objects.removeIf(object -> gone.contains(Metadata.uid(object)));
         return new Namespace(ofCluster.name(), objects, ofCluster.forbidden());
@@ -74,7 +78,8 @@ public final class KibanaRemoval {
         return new FinishPlan(
                 Stream.concat(obstacles.stream(), cluster.obstacles().stream()).toList(),
                 Stream.concat(steps, cluster.steps().stream()).toList(),
-                Stream.concat(dependents.stream().map(Metadata::title), cluster.dependents().stream()).toList());
+                Stream.concat(dependents.stream().map(Metadata::title), cluster.dependents().stream())
+                        .toList());
     }
 
     /** The new Kibana has the same name, so the line must say which one goes. */
@@ -88,17 +93,18 @@ public final class KibanaRemoval {
     private void release(OldKibana old, String release, List<OldKibana> all) {
         List<Secret> records = kubernetes.in(old.namespace().name()).helmRecords(release);
         List<HasMetadata> others = OldObjects.workloads(old.namespace(), release, records).stream()
-                .filter(object -> all.stream().noneMatch(other -> other.definition().equals(object)))
+                .filter(object ->
+                        all.stream().noneMatch(other -> other.definition().equals(object)))
                 .toList();
         boolean hasCluster = old.namespace().name().equals(ofCluster.name())
-                && others.stream().anyMatch(object -> Kind.of(object) == Kind.ECK || Kind.of(object) == Kind.STATEFUL_SET);
+                && others.stream()
+                        .anyMatch(object -> Kind.of(object) == Kind.ECK || Kind.of(object) == Kind.STATEFUL_SET);
         if (others.isEmpty()) {
-            records.stream()
-                    .filter(secret -> !deleted.contains(secret))
-                    .forEach(deleted::add);
+            records.stream().filter(secret -> !deleted.contains(secret)).forEach(deleted::add);
         } else if (!hasCluster) {
             obstacles.add("The Helm release " + release + " has " + old + ", and also "
-                    + ShortList.of(others.stream().map(Metadata::title).toList()) + ". Give Kibana's Service the annotation"
+                    + ShortList.of(others.stream().map(Metadata::title).toList())
+                    + ". Give Kibana's Service the annotation"
                     + " helm.sh/resource-policy=keep, and upgrade the release without Kibana.");
         }
     }
@@ -107,7 +113,8 @@ public final class KibanaRemoval {
         String uid = Metadata.uid(old.definition());
         List<HasMetadata> all = old.namespace().all(Kind.ALL);
         List<HasMetadata> owned = all.stream()
-                .filter(object -> object.getMetadata().getOwnerReferences().stream().anyMatch(owner -> uid.equals(owner.getUid())))
+                .filter(object -> object.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> uid.equals(owner.getUid())))
                 .toList();
         dependents.addAll(owned);
         all.removeAll(owned);
@@ -127,7 +134,10 @@ public final class KibanaRemoval {
     /** ECK deletes this Secret when its Kibana is gone, but only if it still runs. */
     private void token(KibanaMove move) {
         Map<String, String> labels = Map.of(
-                KibanaSearch.ASSOCIATION + "name", move.oldName(), KibanaSearch.ASSOCIATION + "namespace", move.namespace());
+                KibanaSearch.ASSOCIATION + "name",
+                move.oldName(),
+                KibanaSearch.ASSOCIATION + "namespace",
+                move.namespace());
         KibanaSearch.associations(ofCluster, record.sourceName()).stream()
                 .filter(secret -> Selectors.matches(labels, Metadata.labels(secret)))
                 .forEach(deleted::add);

@@ -50,7 +50,8 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
     static List<Secret> associations(Namespace namespace, String cluster) {
         return namespace.all(Kind.SECRET).stream()
                 .filter(secret -> Selectors.matches(
-                        Map.of(Source.ECK_CLUSTER, cluster, ASSOCIATION + "type", "elasticsearch"), Metadata.labels(secret)))
+                        Map.of(Source.ECK_CLUSTER, cluster, ASSOCIATION + "type", "elasticsearch"),
+                        Metadata.labels(secret)))
                 .filter(secret -> Metadata.labels(secret).containsKey("common.k8s.elastic.co/type"))
                 .toList();
     }
@@ -61,7 +62,8 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
         Set<String> known = new TreeSet<>();
         if (facts.source().kind() == SourceKind.ECK) {
             associations(own, facts.source().name())
-                    .forEach(secret -> known.add(Metadata.labels(secret).getOrDefault(ASSOCIATION + "namespace", own.name())));
+                    .forEach(secret ->
+                            known.add(Metadata.labels(secret).getOrDefault(ASSOCIATION + "namespace", own.name())));
         }
         Set<String> others = candidates();
         others.addAll(known);
@@ -81,8 +83,9 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
         Set<String> namespaces = new TreeSet<>();
         Optional<List<Deployment>> deployments = kubernetes.listEverywhere(Kind.DEPLOYMENT);
         if (deployments.isEmpty()) {
-            findings.note("You may not list the Deployments of all namespaces, so a chart's Kibana in another one is not"
-                    + " found. It keeps running with its old owner.");
+            findings.note(
+                    "You may not list the Deployments of all namespaces, so a chart's Kibana in another one is not"
+                            + " found. It keeps running with its old owner.");
         }
         deployments.orElse(List.of()).stream()
                 .filter(deployment -> mayUseCluster(Json.of(deployment)))
@@ -98,13 +101,17 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
         Optional<String> container = KibanaDeployment.container(deployment);
         JsonNode variables = Json.entry(deployment.at("/spec/template/spec/containers"), "name", container.orElse(""))
                 .path("env");
-        String hosts = Json.entry(variables, "name", "ELASTICSEARCH_HOSTS").path("value").asText("");
-        return container.isPresent() && (hosts.isEmpty() || hosts.contains("." + facts.namespace().name()));
+        String hosts = Json.entry(variables, "name", "ELASTICSEARCH_HOSTS")
+                .path("value")
+                .asText("");
+        return container.isPresent()
+                && (hosts.isEmpty() || hosts.contains("." + facts.namespace().name()));
     }
 
     private boolean mayUseCluster(GenericKubernetesResource kibana) {
         JsonNode reference = Json.of(kibana).at("/spec/elasticsearchRef");
-        return !reference.has("name") || reference.path("namespace").asText().equals(facts.namespace().name());
+        return !reference.has("name")
+                || reference.path("namespace").asText().equals(facts.namespace().name());
     }
 
     /** @param hasKibana whether ECK has connected a Kibana of this namespace to the cluster */
@@ -135,12 +142,15 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
                 || facts.source().services(own).stream().anyMatch(service -> old.addresses().stream()
                         .anyMatch(url -> KibanaDeployment.isAddressOf(
                                 url, old.namespace().name(), Metadata.name(service), own.name())));
-        boolean usesAnother = Json.of(old.definition()).at("/spec/elasticsearchRef").has("name")
-                || own.all(Kind.SERVICE).stream().anyMatch(service -> old.addresses().stream()
-                        .anyMatch(url -> KibanaDeployment.isAddressOf(url, own.name(), Metadata.name(service), own.name())));
+        boolean usesAnother =
+                Json.of(old.definition()).at("/spec/elasticsearchRef").has("name")
+                        || own.all(Kind.SERVICE).stream().anyMatch(service -> old.addresses().stream()
+                                .anyMatch(url -> KibanaDeployment.isAddressOf(
+                                        url, own.name(), Metadata.name(service), own.name())));
         if (!uses && !usesAnother && old.namespace().name().equals(own.name())) {
-            findings.note(old + " stays with its old owner, because no Service of this cluster is known to be its address."
-                    + " If it uses the cluster, move it afterwards with convert, which says how to save its keys.");
+            findings.note(
+                    old + " stays with its old owner, because no Service of this cluster is known to be its address."
+                            + " If it uses the cluster, move it afterwards with convert, which says how to save its keys.");
         }
         return uses;
     }

@@ -57,11 +57,18 @@ public final class KibanaStart {
                 }
             }
         }
-        if (moves.stream().map(move -> List.of(move.namespace(), move.name())).distinct().count() < moves.size()) {
+        if (moves.stream()
+                        .map(move -> List.of(move.namespace(), move.name()))
+                        .distinct()
+                        .count()
+                < moves.size()) {
             findings.obstacle("Two new Kibanas would have the same name." + KibanaProposal.WAY_OUT);
         }
         findings.requireConsent(facts.choices());
-        return new Preflight(findings, Optional.of(TakeoverRecordBuilder.builder(record).kibanas(moves).build()), cluster.copies());
+        return new Preflight(
+                findings,
+                Optional.of(TakeoverRecordBuilder.builder(record).kibanas(moves).build()),
+                cluster.copies());
     }
 
     /** Returns the Secrets to write before the takeover begins. Each has its namespace. */
@@ -75,10 +82,15 @@ public final class KibanaStart {
             String namespace = old.namespace().name();
             stored.put(namespace, old.namespace().get(Kind.SECRET, KeptKeys.secretName(record, namespace)));
         }
-        List<Secret> existing = stored.values().stream().flatMap(Optional::stream).toList();
-        List<KeptKeys> ofUser = existing.stream().filter(KeptKeys::isOfUser).map(KeptKeys::in).toList();
+        List<Secret> existing =
+                stored.values().stream().flatMap(Optional::stream).toList();
+        List<KeptKeys> ofUser =
+                existing.stream().filter(KeptKeys::isOfUser).map(KeptKeys::in).toList();
         List<KeptKeys> all = new ArrayList<>(ofUser);
-        found.stream().sorted(Comparator.comparing(old -> !old.hasPods())).map(KeptKeys::of).forEach(all::add);
+        found.stream()
+                .sorted(Comparator.comparing(old -> !old.hasPods()))
+                .map(KeptKeys::of)
+                .forEach(all::add);
         existing.stream().map(KeptKeys::in).forEach(all::add);
         KeptKeys keys = KeptKeys.merged(all);
         boolean isGiven = ofUser.stream().anyMatch(given -> given.first().isPresent());
@@ -92,11 +104,13 @@ public final class KibanaStart {
 
     /** @param isGiven whether the user has created the Secret */
     private void report(OldKibana old, KeptKeys keys, String secret, boolean isGiven, Findings findings) {
-        String create = "create Secret " + secret + " in its namespace with " + String.join(", ", KibanaNames.KEYS) + ".";
+        String create =
+                "create Secret " + secret + " in its namespace with " + String.join(", ", KibanaNames.KEYS) + ".";
         Optional<String> doubt = old.whyKeysAreUnknown().filter(any -> !isGiven);
         Optional<String> own = KeptKeys.of(old).first();
         if (doubt.isPresent()) {
-            String cause = "The encryption keys of " + old + " are not known: " + doubt.get() + ". To save them, " + create;
+            String cause =
+                    "The encryption keys of " + old + " are not known: " + doubt.get() + ". To save them, " + create;
             if (facts.choices().withoutKibana()) {
                 findings.change(cause);
             } else {
@@ -115,8 +129,9 @@ public final class KibanaStart {
 
     private void leave(OldKibana old, Findings findings) {
         if (KibanaProposal.hasTokenOfEck(old, facts)) {
-            findings.change(old + " cannot log in to the new nodes, so it stops working. Convert it afterwards, and name"
-                    + " the Secret with its keys in encryptionKeysSecretName.");
+            findings.change(
+                    old + " cannot log in to the new nodes, so it stops working. Convert it afterwards, and name"
+                            + " the Secret with its keys in encryptionKeysSecretName.");
         }
     }
 
@@ -129,7 +144,8 @@ public final class KibanaStart {
         if (!old.namespace().name().equals(own.name())) {
             add(own, KibanaLogin.addUser(record, own, old.namespace().name()));
         }
-        move.ifPresent(proposed -> validate(proposed, record.resource().at("/spec/version").asText(), cluster.findings()));
+        move.ifPresent(proposed ->
+                validate(proposed, record.resource().at("/spec/version").asText(), cluster.findings()));
         return move;
     }
 
@@ -137,12 +153,18 @@ public final class KibanaStart {
     private Optional<ObjectNode> given(OldKibana old, List<OldKibana> found) {
         String namespace = old.namespace().name();
         List<ObjectNode> given = facts.choices().kibanas().stream()
-                .filter(kibana -> kibana.at("/metadata/namespace").asText(facts.namespace().name()).equals(namespace))
+                .filter(kibana -> kibana.at("/metadata/namespace")
+                        .asText(facts.namespace().name())
+                        .equals(namespace))
                 .toList();
         boolean isAlone = given.size() == 1
-                && found.stream().filter(other -> other.namespace().name().equals(namespace)).count() == 1;
+                && found.stream()
+                                .filter(other -> other.namespace().name().equals(namespace))
+                                .count()
+                        == 1;
         return given.stream()
-                .filter(kibana -> isAlone || kibana.at("/metadata/name").asText().equals(old.name()))
+                .filter(kibana ->
+                        isAlone || kibana.at("/metadata/name").asText().equals(old.name()))
                 .findFirst();
     }
 
@@ -175,12 +197,14 @@ public final class KibanaStart {
         try {
             there.tryCreate(Json.asWritten(move.resource()));
             Converter.problemsOfKibana(Kind.KIBANA.read(move.resource()), version)
-                    .forEach(problem -> findings.obstacle("The operator would not start Kibana " + move.name() + ": " + problem
-                            + ". Correct the output of --print-resource, and name it with --file." + KibanaProposal.WAY_OUT));
+                    .forEach(problem -> findings.obstacle("The operator would not start Kibana " + move.name() + ": "
+                            + problem + ". Correct the output of --print-resource, and name it with --file."
+                            + KibanaProposal.WAY_OUT));
         } catch (KubernetesFailure e) {
             if (!e.isOutdated() || e.isNotFound()) { // The check of the names has looked at one that exists.
                 findings.obstacle("The API server refuses Kibana " + move.name() + ": " + e.getMessage()
-                        + ". Correct the output of --print-resource, and name it with --file." + KibanaProposal.WAY_OUT);
+                        + ". Correct the output of --print-resource, and name it with --file."
+                        + KibanaProposal.WAY_OUT);
             }
         }
     }

@@ -2,7 +2,6 @@ package dev.shardwright.takeover.kibana;
 
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaStatus;
-import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -12,6 +11,7 @@ import dev.shardwright.takeover.objects.Json;
 import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
+import dev.shardwright.takeover.objects.Pods;
 import dev.shardwright.takeover.objects.Selectors;
 import dev.shardwright.takeover.plan.Cleanup;
 import dev.shardwright.takeover.plan.KibanaMove;
@@ -46,12 +46,16 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
 
     /** The result is empty if nothing is left to do. */
     public static Optional<Step> next(Kubernetes kubernetes, TakeoverRecord record) {
-        return record.kibanas().isEmpty() ? Optional.empty() : read(kubernetes, record, KINDS).next();
+        return record.kibanas().isEmpty()
+                ? Optional.empty()
+                : read(kubernetes, record, KINDS).next();
     }
 
     static KibanaSteps read(Kubernetes kubernetes, TakeoverRecord record, List<Kind<?>> kinds) {
         Map<String, Namespace> namespaces = new HashMap<>();
-        Stream.concat(Stream.of(kubernetes.namespace()), record.kibanas().stream().map(KibanaMove::namespace))
+        Stream.concat(
+                        Stream.of(kubernetes.namespace()),
+                        record.kibanas().stream().map(KibanaMove::namespace))
                 .distinct()
                 .forEach(name -> namespaces.put(name, KibanaSearch.read(kubernetes.in(name), kinds)));
         return new KibanaSteps(record, namespaces);
@@ -98,8 +102,9 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
         return place(move).forbidden().stream()
                 .filter(kind -> KINDS.contains(kind) && (move.ofEck() || kind != Kind.ECK_KIBANA))
                 .findFirst()
-                .map(kind -> new Step.Blocked("You may not list " + kind.resource() + " in namespace " + move.namespace()
-                        + ". Ask an administrator for a Role with this right." + KibanaProposal.WAY_OUT));
+                .map(kind ->
+                        new Step.Blocked("You may not list " + kind.resource() + " in namespace " + move.namespace()
+                                + ". Ask an administrator for a Role with this right." + KibanaProposal.WAY_OUT));
     }
 
     /** The old keys can have changed since they were saved, and the user can have changed the new Kibana. */
@@ -118,7 +123,9 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
 
     private Optional<Step> stopEck(KibanaMove move) {
         return OldKibana.of(move, place(move))
-                .filter(old -> old.isOfEck() && !"false".equals(Metadata.annotations(old.definition()).get(MANAGED)))
+                .filter(old -> old.isOfEck()
+                        && !"false"
+                                .equals(Metadata.annotations(old.definition()).get(MANAGED)))
                 .map(old -> new Step.Write(
                         "Stop ECK from managing its Kibana " + old.name(),
                         Edits.withAnnotation(old.definition(), MANAGED, "false")));
@@ -133,8 +140,8 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
         Deployment deployment = found.get();
         String title = Metadata.title(deployment);
         if (OldKibana.replicas(deployment) > 0) {
-            return Optional.of(new Step.Write(
-                    "Scale " + title + " to 0", Edits.copy(deployment, copy -> copy.getSpec().setReplicas(0))));
+            return Optional.of(new Step.Write("Scale " + title + " to 0", Edits.copy(deployment, copy -> copy.getSpec()
+                    .setReplicas(0))));
         }
         DeploymentStatus status = deployment.getStatus();
         boolean isStopped = status != null
@@ -142,7 +149,8 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
                 && Objects.requireNonNullElse(status.getReplicas(), 0) == 0
                 && place.all(Kind.POD).stream()
                         .filter(pod -> Selectors.matches(deployment.getSpec().getSelector(), Metadata.labels(pod)))
-                        .allMatch(pod -> Pods.hasEnded(pod) || Metadata.labels(pod).containsKey(Labels.KIBANA));
+                        .allMatch(pod ->
+                                Pods.hasEnded(pod) || Metadata.labels(pod).containsKey(Labels.KIBANA));
         return isStopped ? Optional.empty() : Optional.of(new Step.Wait("the pods of " + title + " to end"));
     }
 
@@ -151,13 +159,15 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
         if (place.get(Kind.KIBANA, move.name()).isPresent()) {
             return Optional.empty();
         }
-        String login = move.resource().at("/spec/external/credentialsSecretName").asText();
+        String login =
+                move.resource().at("/spec/external/credentialsSecretName").asText();
         if (!login.isEmpty() && place.get(Kind.SECRET, login).isEmpty()) {
             Optional<Secret> secret =
                     KibanaLogin.credentials(record, namespaces.get(KibanaLogin.clusterNamespace(record)), move);
             if (secret.isPresent()) {
                 return Optional.of(new Step.Write(
-                        "Create Secret " + login + " in namespace " + move.namespace(), placed(secret.get(), move.namespace())));
+                        "Create Secret " + login + " in namespace " + move.namespace(),
+                        placed(secret.get(), move.namespace())));
             }
         }
         return Optional.of(new Step.Write(
@@ -169,7 +179,8 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
         String text = "Kibana " + move.name() + " in namespace " + move.namespace() + " to be ready";
         KibanaStatus status = kibana.getStatus();
         if (status == null || !kibana.getMetadata().getGeneration().equals(status.observedGeneration())) {
-            return Optional.of(new Step.Wait(text, "the operator has not seen it yet. If this lasts, check that it watches this namespace"));
+            return Optional.of(new Step.Wait(
+                    text, "the operator has not seen it yet. If this lasts, check that it watches this namespace"));
         }
         Optional<Condition> ready = Conditions.find(status.conditions(), "Ready");
         if (kibana.getSpec().replicas() == 0 || Conditions.isTrue(kibana, "Ready")) {
@@ -193,8 +204,10 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
                             release(copy);
                             copy.getSpec().setSelector(selector);
                             for (ServicePort port : copy.getSpec().getPorts()) {
-                                IntOrString target = Objects.requireNonNullElse(port.getTargetPort(), new IntOrString(port.getPort()));
-                                if (old.filter(kibana -> kibana.listensOn(target)).isPresent()) {
+                                IntOrString target = Objects.requireNonNullElse(
+                                        port.getTargetPort(), new IntOrString(port.getPort()));
+                                if (old.filter(kibana -> kibana.listensOn(target))
+                                        .isPresent()) {
                                     port.setTargetPort(new IntOrString(KibanaNames.PORT));
                                 }
                             }
@@ -217,7 +230,9 @@ public record KibanaSteps(TakeoverRecord record, Map<String, Namespace> namespac
     }
 
     private static void release(HasMetadata object) {
-        object.getMetadata().getOwnerReferences().removeIf(owner -> Kind.ECK_KIBANA.is(owner.getApiVersion(), owner.getKind()));
+        object.getMetadata()
+                .getOwnerReferences()
+                .removeIf(owner -> Kind.ECK_KIBANA.is(owner.getApiVersion(), owner.getKind()));
         Cleanup.OWNER_LABELS_OF_ECK.forEach(Metadata.labels(object)::remove);
     }
 }

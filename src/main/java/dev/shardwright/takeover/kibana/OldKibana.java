@@ -39,7 +39,8 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
 
     static List<OldKibana> in(Namespace namespace) {
         Stream<Deployment> deployments = namespace.all(Kind.DEPLOYMENT).stream()
-                .filter(deployment -> KibanaDeployment.container(Json.of(deployment)).isPresent());
+                .filter(deployment ->
+                        KibanaDeployment.container(Json.of(deployment)).isPresent());
         return Stream.concat(namespace.all(Kind.ECK_KIBANA).stream(), deployments)
                 .map(definition -> new OldKibana(definition, namespace))
                 .toList();
@@ -109,7 +110,8 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
         if (secure.isPresent()) {
             // The keystore takes a value as JSON if it can.
             String value = secure.get().strip();
-            return Optional.of(value.startsWith("\"") ? Json.read(value, String.class).orElse(value) : value);
+            return Optional.of(
+                    value.startsWith("\"") ? Json.read(value, String.class).orElse(value) : value);
         }
         Optional<String> variable = variable(KibanaNames.variable(name)).filter(value -> !value.isEmpty());
         if (variable.isPresent() && !isBitnamis()) {
@@ -123,12 +125,16 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
 
     /** ECK collects the secure settings of the resource and of policies in one Secret. */
     private Optional<String> secureSetting(String name) {
-        return isOfEck() ? DataKey.ofSecret(name() + "-kb-secure-settings", name).text(namespace) : Optional.empty();
+        return isOfEck()
+                ? DataKey.ofSecret(name() + "-kb-secure-settings", name).text(namespace)
+                : Optional.empty();
     }
 
     private String withVariables(String text) {
-        return REFERENCE.matcher(text).replaceAll(reference -> Matcher.quoteReplacement(variable(reference.group(1))
-                .orElse(Objects.requireNonNullElse(reference.group(2), reference.group()))));
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(reference -> Matcher.quoteReplacement(variable(reference.group(1))
+                        .orElse(Objects.requireNonNullElse(reference.group(2), reference.group()))));
     }
 
     private Optional<String> settingsFile() {
@@ -169,16 +175,21 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
         if (isOfEck() && settingsFile().flatMap(Json::readYaml).isEmpty()) {
             return Optional.of("Secret " + name() + "-kb-config has no kibana.yml");
         }
-        for (String name : Stream.concat(KibanaNames.KEYS.stream(), Stream.of(KibanaNames.EARLIER_KEYS)).toList()) {
+        for (String name : Stream.concat(KibanaNames.KEYS.stream(), Stream.of(KibanaNames.EARLIER_KEYS))
+                .toList()) {
             String variable = KibanaNames.variable(name);
-            boolean isMissing = inputs().flatMap(inputs -> inputs.keyOf(variable)).isPresent() && variable(variable).isEmpty();
+            boolean isMissing =
+                    inputs().flatMap(inputs -> inputs.keyOf(variable)).isPresent()
+                            && variable(variable).isEmpty();
             if (isMissing || setting(name).filter(OldKibana::isUnresolved).isPresent()) {
                 return Optional.of(name + " comes from a variable whose value cannot be read");
             }
         }
         if (isOfEck()) {
             boolean isCollected = Json.of(definition).at("/spec/secureSettings").isEmpty()
-                    || namespace.get(Kind.SECRET, name() + "-kb-secure-settings").isPresent();
+                    || namespace
+                            .get(Kind.SECRET, name() + "-kb-secure-settings")
+                            .isPresent();
             return isCollected ? Optional.empty() : Optional.of("ECK has not collected its secure settings");
         }
         ContainerInputs inputs = inputs().orElseThrow();
@@ -190,8 +201,12 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
             return Optional.of("its command line or a keystore can set them");
         }
         boolean isUnreadable = inputs.isMounted(KibanaDeployment.settingsFile(Json.of(definition)))
-                && settingsFile().filter(text -> Json.readYaml(text).isPresent() || text.matches("(\\s|#.*)*+")).isEmpty();
-        return isUnreadable ? Optional.of("its kibana.yml cannot be read from a ConfigMap or a Secret") : Optional.empty();
+                && settingsFile()
+                        .filter(text -> Json.readYaml(text).isPresent() || text.matches("(\\s|#.*)*+"))
+                        .isEmpty();
+        return isUnreadable
+                ? Optional.of("its kibana.yml cannot be read from a ConfigMap or a Secret")
+                : Optional.empty();
     }
 
     private static boolean isUnresolved(String value) {
@@ -209,7 +224,9 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
         Optional<DataKey> certificate = certificateFile("certificate", "tls.crt");
         Map<String, String> files = new TreeMap<>();
         certificate.flatMap(key -> key.text(namespace)).ifPresent(pem -> files.put("tls.crt", pem));
-        certificateFile("key", "tls.key").flatMap(key -> key.text(namespace)).ifPresent(pem -> files.put("tls.key", pem));
+        certificateFile("key", "tls.key")
+                .flatMap(key -> key.text(namespace))
+                .ifPresent(pem -> files.put("tls.key", pem));
         if (files.size() < 2) {
             return Map.of();
         }
@@ -222,7 +239,8 @@ record OldKibana(HasMetadata definition, Namespace namespace) {
 
     private Optional<DataKey> certificateFile(String setting, String key) {
         String path = setting(SSL + setting).orElse(KibanaDeployment.BITNAMIS_CERTIFICATES + "/" + key);
-        return inputs().flatMap(inputs -> inputs.file(path.startsWith("/") ? path : KibanaDeployment.HOME + "/" + path));
+        return inputs().flatMap(
+                        inputs -> inputs.file(path.startsWith("/") ? path : KibanaDeployment.HOME + "/" + path));
     }
 
     /** Whether the target port of a Service is that of Kibana, and not that of another container. */

@@ -38,8 +38,12 @@ public final class Edits {
             return stored;
         }
         if (before.isObject() && after.isObject()) {
-            ObjectNode result = stored instanceof ObjectNode map ? map.deepCopy() : JsonNodeFactory.instance.objectNode();
-            before.propertyStream().map(Map.Entry::getKey).filter(key -> !after.has(key)).forEach(result::remove);
+            ObjectNode result =
+                    stored instanceof ObjectNode map ? map.deepCopy() : JsonNodeFactory.instance.objectNode();
+            before.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(key -> !after.has(key))
+                    .forEach(result::remove);
             after.forEachEntry((key, value) -> {
                 if (!value.equals(before.path(key))) {
                     result.set(key, merged(stored.path(key), before.path(key), value));

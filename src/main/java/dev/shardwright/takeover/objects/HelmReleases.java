@@ -22,7 +22,8 @@ import java.util.zip.GZIPInputStream;
 /** Reads how Helm marks the objects of a release, and the records in which it stores the revisions. */
 public final class HelmReleases {
     /** Helm writes the path of its template above each object. */
-    private static final Pattern OF_OLD_CHART = Pattern.compile("(?m)^# Source: (.*/)?(eck-)?(elasticsearch|kibana)/templates/");
+    private static final Pattern OF_OLD_CHART =
+            Pattern.compile("(?m)^# Source: (.*/)?(eck-)?(elasticsearch|kibana)/templates/");
 
     private HelmReleases() {}
 

@@ -100,7 +100,16 @@ public final class Kind<T extends HasMetadata> {
 
     /** Only the checks before and after the move read these kinds. The user may lack the right: see {@link Namespace}. */
     public static final List<Kind<?>> SURROUNDINGS = Stream.of(
-                    List.of(BUDGET, DEPLOYMENT, REPLICA_SET, DAEMON_SET, JOB, CRON_JOB, INGRESS, ECK_AUTOSCALER, ECK_POLICY),
+                    List.of(
+                            BUDGET,
+                            DEPLOYMENT,
+                            REPLICA_SET,
+                            DAEMON_SET,
+                            JOB,
+                            CRON_JOB,
+                            INGRESS,
+                            ECK_AUTOSCALER,
+                            ECK_POLICY),
                     OWN_CLIENTS,
                     ECK_CLIENTS)
             .<Kind<?>>flatMap(List::stream)

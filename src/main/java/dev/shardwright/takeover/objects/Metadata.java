@@ -50,7 +50,9 @@ public final class Metadata {
 
     /** Says which finalizers hold an object back. The text is empty if it has none. */
     public static String finalizers(HasMetadata object) {
-        return object.getFinalizers().isEmpty() ? "" : "it has the finalizers " + String.join(", ", object.getFinalizers()) + ".";
+        return object.getFinalizers().isEmpty()
+                ? ""
+                : "it has the finalizers " + String.join(", ", object.getFinalizers()) + ".";
     }
 
     /** Whether the controller has seen the last change of the spec. */
@@ -60,7 +62,8 @@ public final class Metadata {
 
     /** Whether the operator has seen the last change of the spec. */
     public static boolean isObserved(ElasticCluster cluster) {
-        return cluster.getStatus() != null && isCurrent(cluster, cluster.getStatus().observedGeneration());
+        return cluster.getStatus() != null
+                && isCurrent(cluster, cluster.getStatus().observedGeneration());
     }
 
     private static boolean isCurrent(HasMetadata object, Long observed) {

@@ -15,7 +15,9 @@ public final class Pods {
     private Pods() {}
 
     public static String phase(Pod pod) {
-        return pod.getStatus() == null ? "" : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");
+        return pod.getStatus() == null
+                ? ""
+                : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");
     }
 
     public static boolean isRunning(Pod pod) {
@@ -27,7 +29,9 @@ public final class Pods {
     }
 
     public static boolean isReady(Pod pod) {
-        return condition(pod, "Ready").filter(ready -> "True".equals(ready.getStatus())).isPresent();
+        return condition(pod, "Ready")
+                .filter(ready -> "True".equals(ready.getStatus()))
+                .isPresent();
     }
 
     public static Optional<PodCondition> condition(Pod pod, String type) {

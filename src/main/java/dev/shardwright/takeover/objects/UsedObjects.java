@@ -22,8 +22,11 @@ public final class UsedObjects {
     public static Set<String> of(HasMetadata object) {
         Set<String> found = new TreeSet<>();
         boolean ended = (object instanceof Pod pod && Pods.hasEnded(pod))
-                || (object instanceof ReplicaSet set && Objects.equals(set.getSpec().getReplicas(), 0))
-                || (object instanceof Job job && job.getStatus() != null && job.getStatus().getCompletionTime() != null);
+                || (object instanceof ReplicaSet set
+                        && Objects.equals(set.getSpec().getReplicas(), 0))
+                || (object instanceof Job job
+                        && job.getStatus() != null
+                        && job.getStatus().getCompletionTime() != null);
         if (!ended && !(object instanceof Secret || object instanceof ConfigMap)) {
             ObjectNode document = (ObjectNode) Json.of(object);
             collect(document.remove(List.of("metadata", "status")), "", found);

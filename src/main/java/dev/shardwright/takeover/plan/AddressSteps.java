@@ -41,7 +41,8 @@ final class AddressSteps {
         long staying = nodes.stream()
                 .filter(node -> !node.equals(leaving) && state.isWanted(state.from(), node))
                 .count();
-        long arrived = nodes.stream().filter(node -> state.isWanted(state.to(), node)).count();
+        long arrived =
+                nodes.stream().filter(node -> state.isWanted(state.to(), node)).count();
         return staying > arrived ? state.from() : state.to();
     }
 
@@ -70,7 +71,8 @@ final class AddressSteps {
         Service changed = Edits.copy(service.get(), copy -> {
             copy.getSpec().setSelector(route.selector());
             for (ServicePort port : copy.getSpec().getPorts()) {
-                port.setTargetPort(route.targetPorts().getOrDefault(port.getPort().toString(), port.getTargetPort()));
+                port.setTargetPort(
+                        route.targetPorts().getOrDefault(port.getPort().toString(), port.getTargetPort()));
             }
         });
         String text = "Let " + Metadata.title(changed) + " select the " + (side == Side.OLD ? "old" : "new") + " pods";
@@ -115,12 +117,12 @@ final class AddressSteps {
             state.record().addresses().stream()
                     .filter(address -> address.pools().contains(node.pool()))
                     .forEach(address -> spare.putAll(address.before().selector()));
-            spare.keySet()
-                    .removeAll(Selectors.of(set).keySet());
+            spare.keySet().removeAll(Selectors.of(set).keySet());
             spare.keySet().removeAll(state.record().podLabels().keySet());
             state.namespace().all(Kind.NETWORK_POLICY).stream()
                     .flatMap(policy -> Policies.podSelectors(policy).stream())
-                    .forEach(selector -> spare.keySet().removeAll(selector.getMatchLabels().keySet()));
+                    .forEach(selector ->
+                            spare.keySet().removeAll(selector.getMatchLabels().keySet()));
         });
         return spare;
     }

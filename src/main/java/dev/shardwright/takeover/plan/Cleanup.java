@@ -45,7 +45,8 @@ public final class Cleanup {
                             .get(Kind.SECRET, TakeoverRecord.keptUsers(record.cluster()))
                             .filter(users -> !RealmFiles.withoutInternal(users).equals(users))
                             .map(users -> new Step.Write(
-                                    "Remove ECK's own users from " + Metadata.title(users), RealmFiles.withoutInternal(users))))
+                                    "Remove ECK's own users from " + Metadata.title(users),
+                                    RealmFiles.withoutInternal(users))))
                     .orElseGet(() -> new Step.Write(
                             "Remove spec.takeover and the old authority from " + Metadata.title(cluster),
                             Preparation.completed(cluster, record)));
@@ -67,9 +68,12 @@ public final class Cleanup {
     static List<HasMetadata> ofClients(TakeoverRecord record, Namespace namespace) {
         List<HasMetadata> kept = new ArrayList<>();
         if (record.sourceKind() == SourceKind.ECK) {
-            record.addresses().forEach(address -> namespace.get(Kind.SERVICE, address.service()).ifPresent(kept::add));
-            Stream.of("-es-elastic-user", "-es-http-certs-public")
-                    .forEach(suffix -> namespace.get(Kind.SECRET, record.sourceName() + suffix).ifPresent(kept::add));
+            record.addresses()
+                    .forEach(address ->
+                            namespace.get(Kind.SERVICE, address.service()).ifPresent(kept::add));
+            Stream.of("-es-elastic-user", "-es-http-certs-public").forEach(suffix -> namespace
+                    .get(Kind.SECRET, record.sourceName() + suffix)
+                    .ifPresent(kept::add));
         }
         return kept;
     }
@@ -80,7 +84,9 @@ public final class Cleanup {
         for (HasMetadata object : ofClients(record, namespace)) {
             HasMetadata released = Edits.copy(object, copy -> {
                 OWNER_LABELS_OF_ECK.forEach(Metadata.labels(copy)::remove);
-                copy.getMetadata().getOwnerReferences().removeIf(owner -> Kind.ECK.is(owner.getApiVersion(), owner.getKind()));
+                copy.getMetadata()
+                        .getOwnerReferences()
+                        .removeIf(owner -> Kind.ECK.is(owner.getApiVersion(), owner.getKind()));
             });
             if (!released.equals(object)) {
                 steps.add(new Step.Write("Keep " + Metadata.title(object) + ": remove ECK as its owner", released));
@@ -98,7 +104,8 @@ public final class Cleanup {
                         .map(Cleanup::delete))
                 .or(() -> record.nodes().stream()
                         .filter(node -> VolumeSteps.mayDeleteNewClaim(state, node))
-                        .flatMap(node -> state.claim(Side.NEW, node).filter(claim -> !claim.isMarkedForDeletion()).stream())
+                        .flatMap(node ->
+                                state.claim(Side.NEW, node).filter(claim -> !claim.isMarkedForDeletion()).stream())
                         .findFirst()
                         .map(Cleanup::delete))
                 .or(() -> state.namespace().all(Kind.OF_STEPS).stream()
@@ -117,8 +124,8 @@ public final class Cleanup {
     /** Returns the Secrets and ConfigMaps that a takeover has created, except its record. */
     public static List<HasMetadata> copies(Namespace namespace, String cluster) {
         return namespace.all(List.of(Kind.SECRET, Kind.CONFIG_MAP)).stream()
-                .filter(object ->
-                        cluster.equals(Metadata.labels(object).get(TakeoverRecord.LABEL)) && !(object instanceof ConfigMap map && TakeoverRecord.isStoredIn(map)))
+                .filter(object -> cluster.equals(Metadata.labels(object).get(TakeoverRecord.LABEL))
+                        && !(object instanceof ConfigMap map && TakeoverRecord.isStoredIn(map)))
                 .toList();
     }
 
@@ -127,7 +134,8 @@ public final class Cleanup {
         return namespace.get(Kind.CLUSTER, cluster).isEmpty()
                 && namespace.get(Kind.CONFIG_MAP, TakeoverRecord.name(cluster)).isEmpty()
                 && namespace.all(Kind.CLAIM).stream()
-                        .noneMatch(claim -> cluster.equals(Metadata.labels(claim).get(Labels.CLUSTER)));
+                        .noneMatch(
+                                claim -> cluster.equals(Metadata.labels(claim).get(Labels.CLUSTER)));
     }
 
     public static Step awaitDeletion(HasMetadata object) {

@@ -11,8 +11,9 @@ final class FullStopPlan {
     /** There is no step if the destination asks for all nodes. */
     static Optional<Step> next(TakeoverState state) {
         List<Node> nodes = state.record().nodes();
-        Optional<Node> running =
-                nodes.stream().filter(node -> state.isWanted(state.from(), node)).findFirst();
+        Optional<Node> running = nodes.stream()
+                .filter(node -> state.isWanted(state.from(), node))
+                .findFirst();
         if (running.isPresent()) {
             boolean begun = !nodes.stream().allMatch(node -> state.isWanted(state.from(), node));
             return (begun ? Optional.<Step>empty() : prepare(state))

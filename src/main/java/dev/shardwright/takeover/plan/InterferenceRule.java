@@ -23,7 +23,12 @@ public final class InterferenceRule {
     private InterferenceRule() {}
 
     public static List<String> find(
-            SourceKind kind, String name, List<NodeSet> sets, Namespace namespace, boolean gitOpsSuspended, CommandLines commands) {
+            SourceKind kind,
+            String name,
+            List<NodeSet> sets,
+            Namespace namespace,
+            boolean gitOpsSuspended,
+            CommandLines commands) {
         List<String> found = new ArrayList<>();
         List<HasMetadata> applied = new ArrayList<>();
         if (kind == SourceKind.ECK && namespace.get(Kind.ECK, name).isPresent()) {
@@ -67,13 +72,17 @@ public final class InterferenceRule {
                 ? ". " + PAUSED + " is not enough: ECK would still reset its Services, certificates and seed hosts."
                 : ", and would start each stopped node again.";
         return Optional.of("ECK manages " + Metadata.title(resource) + effect + " Run:\n  "
-                + commands.kubectl("annotate", Kind.ECK.resource(), Metadata.name(resource), "--overwrite", MANAGED + "=false"));
+                + commands.kubectl(
+                        "annotate", Kind.ECK.resource(), Metadata.name(resource), "--overwrite", MANAGED + "=false"));
     }
 
     /** Argo CD can also track by a label that Helm sets, too. Then only its field manager shows it. */
     public static Optional<String> tracker(HasMetadata object) {
-        String marks = Metadata.labels(object).keySet() + " " + Metadata.annotations(object).keySet() + " "
-                + object.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getManager).toList();
+        String marks = Metadata.labels(object).keySet() + " "
+                + Metadata.annotations(object).keySet() + " "
+                + object.getMetadata().getManagedFields().stream()
+                        .map(ManagedFieldsEntry::getManager)
+                        .toList();
         if (marks.contains("argocd")) {
             return Optional.of("Argo CD");
         }

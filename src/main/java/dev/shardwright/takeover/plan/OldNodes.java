@@ -34,7 +34,8 @@ final class OldNodes {
     }
 
     static Optional<String> published(TakeoverState state) {
-        return DataKey.ofSecret(Names.transportAuthority(state.record().cluster()), "ca.crt").text(state.namespace());
+        return DataKey.ofSecret(Names.transportAuthority(state.record().cluster()), "ca.crt")
+                .text(state.namespace());
     }
 
     static Optional<Step> trust(TakeoverState state) {
@@ -56,13 +57,15 @@ final class OldNodes {
         });
     }
 
-    private static Optional<Step> changeFiles(TakeoverState state, String what, BiFunction<TrustFile, String, String> change) {
+    private static Optional<Step> changeFiles(
+            TakeoverState state, String what, BiFunction<TrustFile, String, String> change) {
         return state.record().trust().stream()
                 .flatMap(file -> change(state, file.key(), what, text -> change.apply(file, text)).stream())
                 .findFirst();
     }
 
-    private static Optional<Step> change(TakeoverState state, DataKey key, String what, Function<String, String> change) {
+    private static Optional<Step> change(
+            TakeoverState state, DataKey key, String what, Function<String, String> change) {
         Optional<String> text = key.text(state.namespace());
         Optional<String> changed = text.map(change);
         if (changed.equals(text)) {
@@ -95,8 +98,11 @@ final class OldNodes {
                         "Let Kubernetes update the files of " + Metadata.title(pod.get()),
                         Edits.withAnnotation(pod.get(), Labels.SECRETS_CHANGED, mark)));
             }
-            waits.add(new Step.Wait(node.before().pod() + " to have the operator's authority",
-                    reply instanceof Reply.Failure<List<String>> failure ? failure.message() : "its files do not have it yet"));
+            waits.add(new Step.Wait(
+                    node.before().pod() + " to have the operator's authority",
+                    reply instanceof Reply.Failure<List<String>> failure
+                            ? failure.message()
+                            : "its files do not have it yet"));
         }
         return waits.stream().findFirst();
     }

@@ -73,7 +73,9 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         namespace.all(Kind.BUDGET).stream().filter(this::isOldBudget).forEach(all::add);
         all.addAll(definitions());
         all.addAll(secretsThatEckDeletes());
-        record.nodes().forEach(node -> namespace.get(Kind.CLAIM, node.before().claim()).ifPresent(all::add));
+        record.nodes()
+                .forEach(
+                        node -> namespace.get(Kind.CLAIM, node.before().claim()).ifPresent(all::add));
         return all;
     }
 
@@ -81,7 +83,9 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
     List<HasMetadata> ofEck() {
         List<HasMetadata> all = new ArrayList<>();
         if (eckResource().isPresent()) {
-            namespace.all(Kind.ECK_AUTOSCALER).stream().filter(this::refersToCluster).forEach(all::add);
+            namespace.all(Kind.ECK_AUTOSCALER).stream()
+                    .filter(this::refersToCluster)
+                    .forEach(all::add);
         }
         return all;
     }
@@ -92,7 +96,8 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         return Stream.concat(
                         spec.findValues("elasticsearchRef").stream(),
                         spec.findValues("elasticsearchRefs").stream().flatMap(JsonNode::valueStream))
-                .filter(reference -> Set.of("", namespace.name()).contains(reference.path("namespace").asText("")))
+                .filter(reference -> Set.of("", namespace.name())
+                        .contains(reference.path("namespace").asText("")))
                 .anyMatch(reference -> reference.path("name").asText().equals(record.sourceName()));
     }
 
@@ -103,7 +108,14 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         }
         List<String> labels = Cleanup.OWNER_LABELS_OF_ECK;
         List<HasMetadata> secrets = labelled(
-                Kind.SECRET, Map.of(labels.get(0), Kind.ECK.toString(), labels.get(1), record.sourceName(), labels.get(2), namespace.name()));
+                Kind.SECRET,
+                Map.of(
+                        labels.get(0),
+                        Kind.ECK.toString(),
+                        labels.get(1),
+                        record.sourceName(),
+                        labels.get(2),
+                        namespace.name()));
         secrets.removeAll(Cleanup.ofClients(record, namespace));
         return secrets;
     }
@@ -122,7 +134,8 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
                 .anyMatch(set -> name.equals(set) || name.equals(set + "-pdb"));
         return named
                 && !Metadata.labels(budget).containsKey(Labels.CLUSTER)
-                && namespace.all(Kind.POD).stream().noneMatch(pod -> Selectors.matches(budget.getSpec().getSelector(), Metadata.labels(pod)));
+                && namespace.all(Kind.POD).stream()
+                        .noneMatch(pod -> Selectors.matches(budget.getSpec().getSelector(), Metadata.labels(pod)));
     }
 
     /** Returns the Helm releases of the old cluster. The Services name them also when the StatefulSets are gone. */
@@ -131,7 +144,8 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         if (record.sourceKind() != SourceKind.ECK) {
             record.addresses().stream()
                     .filter(address -> isOfChart(address.service()))
-                    .forEach(address -> namespace.get(Kind.SERVICE, address.service()).ifPresent(marked::add));
+                    .forEach(address ->
+                            namespace.get(Kind.SERVICE, address.service()).ifPresent(marked::add));
         }
         return marked.stream()
                 .flatMap(object -> HelmReleases.of(object).stream())
@@ -159,7 +173,8 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         Stream<HasMetadata> seen = namespace.all(Kind.ALL).stream()
                 .filter(object -> HelmReleases.of(object).equals(Optional.of(release)) && isWorkload(Kind.of(object)))
                 .filter(object -> object.getMetadata().getOwnerReferences().isEmpty());
-        return Stream.concat(seen, HelmReleases.unseen(records, namespace.name()).stream()).toList();
+        return Stream.concat(seen, HelmReleases.unseen(records, namespace.name()).stream())
+                .toList();
     }
 
     private static boolean isWorkload(Kind<?> kind) {
@@ -175,7 +190,8 @@ public record OldObjects(TakeoverRecord record, Namespace namespace, Function<St
         for (int known = 0; known < byUid.size(); ) {
             known = byUid.size();
             for (HasMetadata object : candidates) {
-                if (object.getMetadata().getOwnerReferences().stream().anyMatch(owner -> byUid.containsKey(owner.getUid()))) {
+                if (object.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> byUid.containsKey(owner.getUid()))) {
                     byUid.put(Metadata.uid(object), object);
                 }
             }

@@ -85,7 +85,8 @@ public final class Outline {
                 + "Take the old cluster out of Argo CD, Flux and your scripts, without pruning. If it is applied again"
                 + " after the next command, it starts an empty cluster and takes the Services back.\n"
                 + (record.sourceKind() == SourceKind.ECK
-                        ? "ECK disconnects each Beat, agent or other client whose elasticsearchRef names " + record.sourceName()
+                        ? "ECK disconnects each Beat, agent or other client whose elasticsearchRef names "
+                                + record.sourceName()
                                 + " when that is deleted. Give them the address and a user first.\n"
                         : "Do not run helm uninstall: it deletes the Services and Secrets that clients use.\n")
                 + "Then remove the old objects. The command checks that nothing in use goes with them:\n  "
@@ -93,11 +94,13 @@ public final class Outline {
     }
 
     public static String afterRollback(TakeoverRecord record, CommandLines commands) {
-        String result = "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain.";
+        String result =
+                "All nodes run with " + record.sourceKind() + " again. The volumes keep the reclaim policy Retain.";
         if (record.sourceKind() != SourceKind.ECK) {
             return result;
         }
         return result + "\nLet ECK manage them again:\n  "
-                + commands.kubectl("annotate", Kind.ECK.resource(), record.sourceName(), InterferenceRule.MANAGED + "-");
+                + commands.kubectl(
+                        "annotate", Kind.ECK.resource(), record.sourceName(), InterferenceRule.MANAGED + "-");
     }
 }

@@ -27,7 +27,8 @@ final class PodWaits {
         }
         Pod pod = found.get();
         for (ContainerStatus container : Pods.containers(pod)) {
-            String reason = waiting(container).map(ContainerStateWaiting::getReason).orElse("");
+            String reason =
+                    waiting(container).map(ContainerStateWaiting::getReason).orElse("");
             if (PERMANENT.contains(reason)
                     || (reason.equals("CrashLoopBackOff") && container.getRestartCount() >= CRASHES)) {
                 return new Step.Blocked("The pod " + name + " does not start: " + error(state, pod) + ". See:\n  "
@@ -46,25 +47,31 @@ final class PodWaits {
         }
         Optional<ClusterView.Member> other = state.facts().get().member(name);
         if (other.isPresent()) {
-            return new Step.Blocked(name + " has joined with the node ID " + other.get().id() + " instead of "
-                    + node.id() + ", so it does not use the data on PersistentVolume " + node.volume()
-                    + ". Check the mounts of this pod.");
+            return new Step.Blocked(
+                    name + " has joined with the node ID " + other.get().id() + " instead of "
+                            + node.id() + ", so it does not use the data on PersistentVolume " + node.volume()
+                            + ". Check the mounts of this pod.");
         }
         String error = error(state, pod);
         return new Step.Wait(
                 name + " to join the cluster",
-                (error.isEmpty() ? "its" : error + ". Its") + " log says why:\n  " + state.commands().kubectl("logs", name));
+                (error.isEmpty() ? "its" : error + ". Its") + " log says why:\n  "
+                        + state.commands().kubectl("logs", name));
     }
 
     static Step untilStopped(TakeoverState state, Side side, Node node) {
         Optional<Pod> pod = state.pod(side, node).filter(Pod::isMarkedForDeletion);
         return new Step.Wait(
                 "the pod " + node.on(side).pod() + " to stop",
-                pod.isPresent() ? (Metadata.finalizers(pod.get()) + " " + warning(state, pod.get())).strip() : whyNotScaled(state, side, node));
+                pod.isPresent()
+                        ? (Metadata.finalizers(pod.get()) + " " + warning(state, pod.get())).strip()
+                        : whyNotScaled(state, side, node));
     }
 
     private static String whyNotScaled(TakeoverState state, Side side, Node node) {
-        return side == Side.NEW && !state.stalled().isEmpty() ? state.stalled() : state.warning(state.statefulSet(side, node));
+        return side == Side.NEW && !state.stalled().isEmpty()
+                ? state.stalled()
+                : state.warning(state.statefulSet(side, node));
     }
 
     /** Only the events say why a volume is not mounted. */

@@ -23,8 +23,10 @@ public final class Preparation {
         boolean begun = record.nodes().stream().anyMatch(node -> !state.isWanted(Side.OLD, node));
         ElasticCluster cluster = state.cluster().get();
         // The operator publishes it only for a cluster that trusts others, as in a rolling takeover.
-        boolean hasAuthority = !PemBlocks.of(OldNodes.published(state).orElse("")).isEmpty();
-        boolean prepared = Metadata.isObserved(cluster) && state.stalled().isEmpty() && (record.fullStop() || hasAuthority);
+        boolean hasAuthority =
+                !PemBlocks.of(OldNodes.published(state).orElse("")).isEmpty();
+        boolean prepared =
+                Metadata.isObserved(cluster) && state.stalled().isEmpty() && (record.fullStop() || hasAuthority);
         if (!begun && !prepared) {
             return Optional.of(waitForOperator(state, "prepare " + Metadata.title(cluster)));
         }
@@ -36,11 +38,14 @@ public final class Preparation {
     static Step waitForOperator(TakeoverState state, String what) {
         return new Step.Wait(
                 "the operator to " + what,
-                state.stalled().isEmpty() ? "if this lasts, check that it runs and watches this namespace" : state.stalled());
+                state.stalled().isEmpty()
+                        ? "if this lasts, check that it runs and watches this namespace"
+                        : state.stalled());
     }
 
     static boolean isOurs(ElasticCluster cluster, TakeoverRecord record) {
-        return cluster.getSpec().takesOver() && record.clusterUuid().equals(cluster.getSpec().takeover().clusterUUID());
+        return cluster.getSpec().takesOver()
+                && record.clusterUuid().equals(cluster.getSpec().takeover().clusterUUID());
     }
 
     /** Returns the ElasticCluster at the start of a takeover. It has only the fields that the user has reviewed. */
@@ -70,7 +75,10 @@ public final class Preparation {
             spec.remove("transport");
         }
         for (JsonNode pool : spec.path("nodePools")) {
-            JsonNode reviewed = Json.entry(record.resource().at("/spec/nodePools"), "name", pool.path("name").asText());
+            JsonNode reviewed = Json.entry(
+                    record.resource().at("/spec/nodePools"),
+                    "name",
+                    pool.path("name").asText());
             if (reviewed.has("autoscaling")) {
                 ((ObjectNode) pool).set("autoscaling", reviewed.get("autoscaling"));
             }

@@ -41,7 +41,8 @@ public final class RealmFiles {
                     .collect(Collectors.joining(","));
             members.append(kept.isEmpty() ? "" : name + ":" + kept + "\n");
         });
-        ObjectNode roles = Data.text(secret, ROLES).flatMap(Json::readYaml).orElse(JsonNodeFactory.instance.objectNode());
+        ObjectNode roles =
+                Data.text(secret, ROLES).flatMap(Json::readYaml).orElse(JsonNodeFactory.instance.objectNode());
         roles.remove(roles.propertyStream().map(Map.Entry::getKey).filter(role).toList());
         return Data.with(
                 secret, Map.of(USERS, users.toString(), USERS_ROLES, members.toString(), ROLES, Json.yaml(roles)));

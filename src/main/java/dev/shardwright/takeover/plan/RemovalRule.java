@@ -9,8 +9,8 @@ import dev.shardwright.takeover.objects.Kind;
 import dev.shardwright.takeover.objects.Metadata;
 import dev.shardwright.takeover.objects.Namespace;
 import dev.shardwright.takeover.objects.Pods;
-import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.objects.Selectors;
+import dev.shardwright.takeover.objects.UsedObjects;
 import dev.shardwright.takeover.objects.Volumes;
 import dev.shardwright.takeover.source.NodeSet;
 import dev.shardwright.takeover.source.Source;
@@ -47,7 +47,8 @@ public final class RemovalRule {
     }
 
     /** @param gitOpsRemoved whether the user confirms that no GitOps tool has the old objects any more */
-    static List<String> obstacles(OldObjects old, List<HasMetadata> deleted, boolean gitOpsRemoved, CommandLines commands) {
+    static List<String> obstacles(
+            OldObjects old, List<HasMetadata> deleted, boolean gitOpsRemoved, CommandLines commands) {
         RemovalRule rule = new RemovalRule(old, deleted, commands);
         rule.unknownKinds();
         rule.nodes();
@@ -70,24 +71,30 @@ public final class RemovalRule {
                 .map(Kind::resource)
                 .toList();
         if (!unknown.isEmpty()) {
-            obstacles.add("You may not list " + String.join(", ", unknown)
-                    + ", so it is not known whether one of them uses the old objects. Ask an administrator for a Role with this right.");
+            obstacles.add(
+                    "You may not list " + String.join(", ", unknown)
+                            + ", so it is not known whether one of them uses the old objects. Ask an administrator for a Role with this right.");
         }
     }
 
     private void nodes() {
-        if (namespace.get(Kind.CLUSTER, record.cluster()).filter(cluster -> !cluster.isMarkedForDeletion()).isEmpty()) {
-            obstacles.add("ElasticCluster " + record.cluster() + " was deleted. Create it again first. This prints it:\n  "
-                    + commands.takeover("--print-resource"));
+        if (namespace
+                .get(Kind.CLUSTER, record.cluster())
+                .filter(cluster -> !cluster.isMarkedForDeletion())
+                .isEmpty()) {
+            obstacles.add(
+                    "ElasticCluster " + record.cluster() + " was deleted. Create it again first. This prints it:\n  "
+                            + commands.takeover("--print-resource"));
         }
         old.eckResource()
                 .flatMap(resource -> InterferenceRule.managedByEck(resource, commands))
                 .ifPresent(obstacles::add);
         for (NodeSet set : old.sets()) {
             if (set.replicas() > 0) {
-                obstacles.add(set + " has " + set.replicas() + " replicas again. Stop the client that has raised the number."
-                        + " If its pods have no data that you need, run:\n  "
-                        + commands.kubectl("scale", "statefulset", set.name(), "--replicas=0"));
+                obstacles.add(
+                        set + " has " + set.replicas() + " replicas again. Stop the client that has raised the number."
+                                + " If its pods have no data that you need, run:\n  "
+                                + commands.kubectl("scale", "statefulset", set.name(), "--replicas=0"));
             }
         }
     }
@@ -97,7 +104,8 @@ public final class RemovalRule {
         for (HasMetadata object : old.definitions()) {
             Optional<String> tool = InterferenceRule.tracker(object);
             if (tool.isPresent()) {
-                obstacles.add(tool.get() + " has applied " + Metadata.title(object) + ". If it does so again, an empty cluster"
+                obstacles.add(tool.get() + " has applied " + Metadata.title(object)
+                        + ". If it does so again, an empty cluster"
                         + " starts and takes the Services back. Take the old cluster out of it, without pruning. Then run:\n  "
                         + commands.takeover("--finish", "--gitops-removed"));
                 return;
@@ -107,8 +115,10 @@ public final class RemovalRule {
 
     private void sharedReleases() {
         for (String release : old.releases()) {
-            List<String> others = old.othersIn(release).stream().map(Metadata::title).toList();
-            boolean hasCluster = old.definitions().stream().anyMatch(object -> HelmReleases.of(object).equals(Optional.of(release)));
+            List<String> others =
+                    old.othersIn(release).stream().map(Metadata::title).toList();
+            boolean hasCluster = old.definitions().stream()
+                    .anyMatch(object -> HelmReleases.of(object).equals(Optional.of(release)));
             if (hasCluster && !others.isEmpty()) {
                 obstacles.add("The Helm release " + release + " also has " + ShortList.of(others)
                         + ", so its records must stay, and its next upgrade would start an empty cluster. Delete those if you"
@@ -141,22 +151,25 @@ public final class RemovalRule {
                 if (key.endsWith(ASSOCIATION + "namespace") && !value.equals(namespace.name())) {
                     String client = labels.get(key.replaceFirst("namespace$", "name"));
                     obstacles.add(disconnected("ECK's resource " + client + " in namespace " + value)
-                            + " If it no longer exists, run:\n  " + commands.kubectl("delete", "secret", Metadata.name(secret)));
+                            + " If it no longer exists, run:\n  "
+                            + commands.kubectl("delete", "secret", Metadata.name(secret)));
                 }
             });
         }
     }
 
     private String disconnected(String client) {
-        return client + " refers to Elasticsearch " + record.sourceName() + ", and ECK disconnects it when that is deleted."
+        return client + " refers to Elasticsearch " + record.sourceName()
+                + ", and ECK disconnects it when that is deleted."
                 + " Give it the address and a user instead, for example with elasticsearchRef.secretName.";
     }
 
     private void uses(HasMetadata object) {
         switch (object) {
-            case PersistentVolumeClaim claim when hasData(claim) ->
-                inUse(claim, "it is bound to PersistentVolume " + Volumes.volumeName(claim));
-            case Pod pod when !Pods.hasEnded(pod) && !pod.isMarkedForDeletion() && !isOfOldSet(pod) -> inUse(pod, "it runs");
+            case PersistentVolumeClaim claim
+            when hasData(claim) -> inUse(claim, "it is bound to PersistentVolume " + Volumes.volumeName(claim));
+            case Pod pod
+            when !Pods.hasEnded(pod) && !pod.isMarkedForDeletion() && !isOfOldSet(pod) -> inUse(pod, "it runs");
             case Service service when selectsStayingPod(service) -> inUse(service, "it selects pods that stay");
             default -> {
                 List<String> users = users(object);
@@ -171,7 +184,8 @@ public final class RemovalRule {
     private boolean hasData(PersistentVolumeClaim claim) {
         String volume = Volumes.volumeName(claim);
         boolean moved = record.volumes().contains(volume)
-                && namespace.get(Kind.VOLUME, volume).stream().noneMatch(found -> Volumes.isReservedFor(found, namespace.name(), Metadata.name(claim)));
+                && namespace.get(Kind.VOLUME, volume).stream()
+                        .noneMatch(found -> Volumes.isReservedFor(found, namespace.name(), Metadata.name(claim)));
         return !volume.isEmpty() && !moved;
     }
 
@@ -183,7 +197,8 @@ public final class RemovalRule {
     private boolean selectsStayingPod(Service service) {
         Map<String, String> selector = Selectors.of(service);
         return !selector.isEmpty()
-                && namespace.all(Kind.POD).stream().anyMatch(pod -> !going.contains(pod) && Selectors.matches(selector, Metadata.labels(pod)));
+                && namespace.all(Kind.POD).stream()
+                        .anyMatch(pod -> !going.contains(pod) && Selectors.matches(selector, Metadata.labels(pod)));
     }
 
     private List<String> users(HasMetadata object) {
@@ -199,15 +214,23 @@ public final class RemovalRule {
     private void inUse(HasMetadata object, String use) {
         String text = Metadata.title(object) + " would be deleted, but " + use + ". ";
         boolean byName = object instanceof PersistentVolumeClaim
-                && record.nodes().stream().anyMatch(node -> node.before().claim().equals(Metadata.name(object)));
+                && record.nodes().stream()
+                        .anyMatch(node -> node.before().claim().equals(Metadata.name(object)));
         if (byName) {
             obstacles.add(text + "If you need neither, delete the claim yourself.");
             return;
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        ObjectNode labels = patch.putObject("metadata").putNull("ownerReferences").putObject("labels");
+        ObjectNode labels =
+                patch.putObject("metadata").putNull("ownerReferences").putObject("labels");
         Cleanup.OWNER_LABELS_OF_ECK.forEach(labels::putNull);
         obstacles.add(text + "End that use, or keep the object, which ECK no longer updates:\n  "
-                + commands.kubectl("patch", Kind.of(object).resource(), Metadata.name(object), "--type=merge", "-p", patch.toString()));
+                + commands.kubectl(
+                        "patch",
+                        Kind.of(object).resource(),
+                        Metadata.name(object),
+                        "--type=merge",
+                        "-p",
+                        patch.toString()));
     }
 }

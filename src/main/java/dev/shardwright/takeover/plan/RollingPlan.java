@@ -15,8 +15,9 @@ final class RollingPlan {
         if (between.isPresent()) {
             return between.map(node -> start(state, node));
         }
-        Optional<Node> leaving =
-                state.order().stream().filter(node -> state.isWanted(state.from(), node)).findFirst();
+        Optional<Node> leaving = state.order().stream()
+                .filter(node -> state.isWanted(state.from(), node))
+                .findFirst();
         Optional<Step> held = leaving.flatMap(node -> StopRule.check(state, node));
         Optional<Node> stopping = leaving.filter(node -> held.isEmpty());
         return Leftovers.registrations(state, stopping)
@@ -29,7 +30,8 @@ final class RollingPlan {
         return AddressSteps.avoid(state, node)
                 .or(() -> register(state, node))
                 .or(() -> awaitShutdown(state, node))
-                .orElseGet(() -> ScaleSteps.stop(state, node, node.on(state.from()).ordinal()));
+                .orElseGet(
+                        () -> ScaleSteps.stop(state, node, node.on(state.from()).ordinal()));
     }
 
     private static Optional<Step> register(TakeoverState state, Node node) {
@@ -58,6 +60,7 @@ final class RollingPlan {
     private static Step start(TakeoverState state, Node node) {
         return VolumeSteps.move(state, node)
                 .or(() -> AddressSteps.namePod(state, node))
-                .orElseGet(() -> ScaleSteps.start(state, node, node.on(state.to()).ordinal() + 1));
+                .orElseGet(
+                        () -> ScaleSteps.start(state, node, node.on(state.to()).ordinal() + 1));
     }
 }

@@ -22,10 +22,13 @@ final class ScaleSteps {
     private static Step scale(TakeoverState state, Side side, Node node, int replicas, String verb) {
         String set = node.on(side).statefulSet();
         String text = verb
-                + (state.record().fullStop() ? "the nodes of " + set : node.on(side).pod()) + ": set replicas to "
+                + (state.record().fullStop()
+                        ? "the nodes of " + set
+                        : node.on(side).pod()) + ": set replicas to "
                 + replicas;
         Optional<? extends HasMetadata> scaled = side == Side.OLD
-                ? state.statefulSet(side, node).map(old -> Edits.copy(old, copy -> copy.getSpec().setReplicas(replicas)))
+                ? state.statefulSet(side, node)
+                        .map(old -> Edits.copy(old, copy -> copy.getSpec().setReplicas(replicas)))
                 : state.cluster()
                         .filter(cluster -> cluster.getSpec().pool(node.pool()).isPresent())
                         .map(cluster -> scaled(cluster, node.pool(), replicas));

@@ -71,8 +71,8 @@ final class StopRule {
 
     private static Optional<Step> absent(TakeoverState state, Predicate<Node> mustBeReady) {
         return state.order().stream()
-                .filter(node ->
-                        !state.runs(state.sideOf(node), node) || (mustBeReady.test(node) && !state.isReady(state.sideOf(node), node)))
+                .filter(node -> !state.runs(state.sideOf(node), node)
+                        || (mustBeReady.test(node) && !state.isReady(state.sideOf(node), node)))
                 .findFirst()
                 .map(node -> PodWaits.of(state, state.sideOf(node), node));
     }
@@ -83,7 +83,8 @@ final class StopRule {
                 .map(ShardCopy::index)
                 .toList();
         return new Step.Wait(
-                "the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing.size() + " shard copies have not started",
+                "the health " + wanted.name().toLowerCase(Locale.ROOT) + ": " + missing.size()
+                        + " shard copies have not started",
                 "they are of " + ShortList.of(new TreeSet<>(missing)) + ". GET _cluster/allocation/explain says why");
     }
 }

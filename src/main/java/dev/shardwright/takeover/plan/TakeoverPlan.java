@@ -40,12 +40,18 @@ public final class TakeoverPlan {
     private static Optional<Step> interference(TakeoverState state) {
         TakeoverRecord record = state.record();
         return InterferenceRule.find(
-                        record.sourceKind(), record.sourceName(), state.oldSets(), state.namespace(), record.gitOpsSuspended(), state.commands())
+                        record.sourceKind(),
+                        record.sourceName(),
+                        state.oldSets(),
+                        state.namespace(),
+                        record.gitOpsSuspended(),
+                        state.commands())
                 .stream()
                 .findFirst()
                 .or(() -> state.cluster()
                         .filter(cluster -> !Preparation.isOurs(cluster, record))
-                        .map(cluster -> Metadata.title(cluster) + " does not have spec.takeover.clusterUUID: " + record.clusterUuid()
+                        .map(cluster -> Metadata.title(cluster) + " does not have spec.takeover.clusterUUID: "
+                                + record.clusterUuid()
                                 + ". If the takeover has created it, set this field again; otherwise delete it."))
                 .or(() -> record.nodes().stream()
                         .flatMap(node -> scaledByOthers(state, node).stream())
@@ -90,6 +96,7 @@ public final class TakeoverPlan {
                 .or(() -> state.facts()
                         .filter(facts -> state.to() == Side.NEW
                                 && facts.health().compareTo(state.record().health()) > 0)
-                        .map(facts -> StopRule.waitForHealth(facts, state.record().health())));
+                        .map(facts ->
+                                StopRule.waitForHealth(facts, state.record().health())));
     }
 }

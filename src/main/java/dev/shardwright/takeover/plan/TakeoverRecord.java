@@ -76,7 +76,8 @@ public record TakeoverRecord(
      *
      * @param volume empty for a node without a volume, which has neither data nor a vote, and gets a new ID
      */
-    public record Node(String id, String pool, boolean master, boolean data, String volume, NodeNames before, NodeNames after) {
+    public record Node(
+            String id, String pool, boolean master, boolean data, String volume, NodeNames before, NodeNames after) {
         public NodeNames on(Side side) {
             return side == Side.OLD ? before : after;
         }
@@ -137,7 +138,8 @@ public record TakeoverRecord(
     }
 
     public static boolean isStoredIn(ConfigMap configMap) {
-        return Metadata.labels(configMap).containsKey(LABEL) && Data.text(configMap, KEY).isPresent();
+        return Metadata.labels(configMap).containsKey(LABEL)
+                && Data.text(configMap, KEY).isPresent();
     }
 
     /** The result is empty if the record cannot be read. */

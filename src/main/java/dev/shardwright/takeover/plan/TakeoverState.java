@@ -52,20 +52,24 @@ public record TakeoverState(
     }
 
     Step.Wait waitForAnswer() {
-        return new Step.Wait("an answer of the cluster " + record.clusterUuid(),
+        return new Step.Wait(
+                "an answer of the cluster " + record.clusterUuid(),
                 reply instanceof Reply.Failure<ClusterFacts> failure ? failure.message() : "another cluster answers");
     }
 
     /** Returns the last warning about an object, or an empty text. */
     String warning(Optional<? extends HasMetadata> object) {
-        return object.flatMap(warningOf).map(text -> "the last warning is: " + text).orElse("");
+        return object.flatMap(warningOf)
+                .map(text -> "the last warning is: " + text)
+                .orElse("");
     }
 
     /** Returns why the operator is stalled, or an empty text. */
     String stalled() {
         return cluster().map(cluster -> cluster.getStatus()).stream()
                 .flatMap(status -> status.conditions().stream())
-                .filter(condition -> condition.getType().equals("Stalled") && condition.getStatus().equals("True"))
+                .filter(condition -> condition.getType().equals("Stalled")
+                        && condition.getStatus().equals("True"))
                 .map(Condition::getMessage)
                 .findFirst()
                 .orElse("");
@@ -113,8 +117,7 @@ public record TakeoverState(
                 && pod(side, node).isEmpty()
                 && statefulSet(side, node).stream()
                         .allMatch(set -> Metadata.isObserved(set)
-                                && set.getSpec().getReplicas()
-                                        <= node.on(side).ordinal());
+                                && set.getSpec().getReplicas() <= node.on(side).ordinal());
     }
 
     /** Whether the cluster lists the node under the name that it has on this side. */
@@ -129,8 +132,7 @@ public record TakeoverState(
         return isWanted(side, node)
                 && statefulSet(side, node)
                         .filter(set -> Metadata.isObserved(set)
-                                && set.getSpec().getReplicas()
-                                        > node.on(side).ordinal())
+                                && set.getSpec().getReplicas() > node.on(side).ordinal())
                         .isPresent()
                 && pod(side, node).filter(pod -> !pod.isMarkedForDeletion()).isPresent()
                 && isMember(side, node);

@@ -61,7 +61,8 @@ final class VolumeSteps {
 
     static boolean isReservedFor(TakeoverState state, Side side, Node node) {
         return state.volume(node)
-                .filter(volume -> Volumes.isReservedFor(volume, state.namespace().name(), node.on(side).claim()))
+                .filter(volume -> Volumes.isReservedFor(
+                        volume, state.namespace().name(), node.on(side).claim()))
                 .isPresent();
     }
 
@@ -78,7 +79,8 @@ final class VolumeSteps {
                     : Optional.of(new Step.Write("Create the empty claim " + name, emptyClaim(state, node)));
         }
         if (claim.isPresent()
-                && (claim.get().isMarkedForDeletion() || !Volumes.volumeName(claim.get()).equals(node.volume()))) {
+                && (claim.get().isMarkedForDeletion()
+                        || !Volumes.volumeName(claim.get()).equals(node.volume()))) {
             return Optional.of(new Step.Blocked(Metadata.title(claim.get())
                     + " is being deleted, or is not for PersistentVolume " + node.volume()
                     + ". If its volume has no data that you need, delete this claim."));
@@ -93,7 +95,8 @@ final class VolumeSteps {
         }
         String phase = Volumes.phase(claim.get());
         String version = Metadata.version(volume);
-        if (phase.equals("Lost") && !version.equals(Metadata.annotations(claim.get()).get(RETURNED))) {
+        if (phase.equals("Lost")
+                && !version.equals(Metadata.annotations(claim.get()).get(RETURNED))) {
             return Optional.of(new Step.Write(
                     "Let Kubernetes bind the claim " + name + " again",
                     Edits.withAnnotation(claim.get(), RETURNED, version)));
@@ -154,7 +157,9 @@ final class VolumeSteps {
                 ? labels(state, node)
                 : state.statefulSet(Side.OLD, node).map(Selectors::of).orElse(Map.of());
         PersistentVolumeSpec spec = volume.getSpec();
-        Quantity size = state.claim(state.from(), node).map(Volumes::size).orElse(spec.getCapacity().get(Volumes.STORAGE));
+        Quantity size = state.claim(state.from(), node)
+                .map(Volumes::size)
+                .orElse(spec.getCapacity().get(Volumes.STORAGE));
         return claim(node.on(state.to()).claim(), labels, size)
                 .editSpec()
                 .withVolumeName(Metadata.name(volume))
@@ -168,7 +173,12 @@ final class VolumeSteps {
     }
 
     private static PersistentVolumeClaim emptyClaim(TakeoverState state, Node node) {
-        Storage storage = state.record().typedResource().getSpec().pool(node.pool()).orElseThrow().storage();
+        Storage storage = state.record()
+                .typedResource()
+                .getSpec()
+                .pool(node.pool())
+                .orElseThrow()
+                .storage();
         return claim(node.after().claim(), labels(state, node), new Quantity(storage.size()))
                 .editSpec()
                 .withAccessModes("ReadWriteOnce")

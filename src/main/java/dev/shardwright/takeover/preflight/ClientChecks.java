@@ -68,8 +68,9 @@ record ClientChecks(SourceFacts facts, Findings findings) {
         }
         facts.secretOfEck("remote-api-keys")
                 .filter(keys -> !keys.getData().isEmpty())
-                .ifPresent(keys -> findings.change("The new nodes lack the API keys for remote clusters in "
-                        + Metadata.title(keys) + ". Copy them to a Secret of your own, and add it to spec.secureSettings."));
+                .ifPresent(keys ->
+                        findings.change("The new nodes lack the API keys for remote clusters in " + Metadata.title(keys)
+                                + ". Copy them to a Secret of your own, and add it to spec.secureSettings."));
     }
 
     /** The Kibanas of the cluster move with it, and get other logins. */

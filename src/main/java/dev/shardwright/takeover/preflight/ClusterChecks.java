@@ -74,8 +74,11 @@ final class ClusterChecks {
         }
         for (NodeSet set : facts.source().sets()) {
             StatefulSet object = set.statefulSet();
-            Integer updated = object.getStatus() == null ? null : object.getStatus().getUpdatedReplicas();
-            Integer first = object.getSpec().getOrdinals() == null ? null : object.getSpec().getOrdinals().getStart();
+            Integer updated =
+                    object.getStatus() == null ? null : object.getStatus().getUpdatedReplicas();
+            Integer first = object.getSpec().getOrdinals() == null
+                    ? null
+                    : object.getSpec().getOrdinals().getStart();
             if (updated == null || updated < set.replicas() || (first != null && first != 0)) {
                 findings.obstacle(
                         set
@@ -137,15 +140,15 @@ final class ClusterChecks {
     private static void snapshot(SourceFacts facts, Findings findings) {
         Optional<Instant> newest = facts.newestSnapshot().asOptional().flatMap(time -> time);
         if (!facts.choices().withoutSnapshot()
-                && newest.filter(time -> time.plus(RECENT).isAfter(facts.now()))
-                        .isEmpty()) {
+                && newest.filter(time -> time.plus(RECENT).isAfter(facts.now())).isEmpty()) {
             findings.obstacle("No successful snapshot of the last 24 hours is known"
                     + (facts.newestSnapshot() instanceof Reply.Failure<?> failure ? ": " + failure.message() : ".")
                     + " Take one, or add --without-snapshot.");
         }
     }
 
-    private static void settings(SourceFacts facts, ClusterFacts cluster, ClusterInventory inventory, Findings findings) {
+    private static void settings(
+            SourceFacts facts, ClusterFacts cluster, ClusterInventory inventory, Findings findings) {
         List<String> pinned = Stream.concat(
                         Stream.of("the cluster settings").filter(any -> pins(cluster.settings())),
                         inventory.indices().stream()

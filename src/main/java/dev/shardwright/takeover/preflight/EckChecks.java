@@ -33,8 +33,10 @@ final class EckChecks {
     private static String commands(SourceFacts facts, List<String> keys) {
         StringBuilder lines = new StringBuilder();
         for (String name : facts.pods()) {
-            Map<String, String> now =
-                    facts.namespace().get(Kind.POD, name).map(Metadata::annotations).orElse(Map.of());
+            Map<String, String> now = facts.namespace()
+                    .get(Kind.POD, name)
+                    .map(Metadata::annotations)
+                    .orElse(Map.of());
             List<String> arguments = new ArrayList<>(List.of("annotate", "pod", name));
             keys.stream().filter(now::containsKey).forEach(key -> arguments.add(key + "=" + now.get(key)));
             if (keys.stream().anyMatch(now::containsKey)) {
@@ -45,7 +47,8 @@ final class EckChecks {
     }
 
     private static List<String> awaitedAnnotations(GenericKubernetesResource resource) {
-        Stream<String> ofZones = Json.of(resource).at("/spec/nodeSets")
+        Stream<String> ofZones = Json.of(resource)
+                .at("/spec/nodeSets")
                 .valueStream()
                 .map(set -> set.path("zoneAwareness"))
                 .filter(JsonNode::isObject)

@@ -45,8 +45,10 @@ record EckDuties(SourceFacts facts, Findings findings) {
         duties.associations();
         duties.autoscalers();
         facts.secretOfEck("keystore-password")
-                .ifPresent(secret -> findings.change("ECK protects the keystore with a password, as FIPS mode requires."
-                        + " The operator's keystore has none. Turn FIPS mode off first, or move the data with a Migration."));
+                .ifPresent(
+                        secret -> findings.change(
+                                "ECK protects the keystore with a password, as FIPS mode requires."
+                                        + " The operator's keystore has none. Turn FIPS mode off first, or move the data with a Migration."));
     }
 
     private void license(Reply<License> reply) {
@@ -57,8 +59,11 @@ record EckDuties(SourceFacts facts, Findings findings) {
                         + failure.message() + remedy);
             case Reply.Answer<License>(var license) -> {
                 if (!license.type().equals("basic")) {
-                    findings.change("The " + license.type() + " license stays in the cluster, but ECK no longer renews it."
-                            + license.end().map(end -> " It ends on " + end + ".").orElse("") + remedy);
+                    findings.change(
+                            "The " + license.type() + " license stays in the cluster, but ECK no longer renews it."
+                                    + license.end()
+                                            .map(end -> " It ends on " + end + ".")
+                                            .orElse("") + remedy);
                 }
             }
         }
@@ -70,8 +75,9 @@ record EckDuties(SourceFacts facts, Findings findings) {
                 .mapToLong(KeyOwner::keys)
                 .sum();
         if (keys > 0) {
-            findings.change("ECK has created API keys for AutoOps or for remote clusters (" + keys + "). They stay valid,"
-                    + " and ECK no longer manages them. Configure these clients yourself, and revoke the keys that are left.");
+            findings.change(
+                    "ECK has created API keys for AutoOps or for remote clusters (" + keys + "). They stay valid,"
+                            + " and ECK no longer manages them. Configure these clients yourself, and revoke the keys that are left.");
         }
     }
 
@@ -113,8 +119,9 @@ record EckDuties(SourceFacts facts, Findings findings) {
                 .map(Metadata::title)
                 .toList();
         if (!autoscalers.isEmpty()) {
-            findings.change(ShortList.of(autoscalers) + " no longer changes the nodes. Delete it, and add autoscaling to"
-                    + " the data pools after the takeover: it changes nodes and disks, but not CPU and memory.");
+            findings.change(
+                    ShortList.of(autoscalers) + " no longer changes the nodes. Delete it, and add autoscaling to"
+                            + " the data pools after the takeover: it changes nodes and disks, but not CPU and memory.");
         }
     }
 }

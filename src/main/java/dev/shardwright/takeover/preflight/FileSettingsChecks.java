@@ -20,19 +20,22 @@ final class FileSettingsChecks {
 
     static void check(SourceFacts facts, Findings findings) {
         Optional<Secret> file = facts.secretOfEck("file-settings");
-        List<String> sections = file.flatMap(secret -> Data.text(secret, "settings.json"))
-                .flatMap(Json::readYaml)
-                .stream()
-                .flatMap(settings -> settings.path("state").propertyStream())
-                .filter(section -> hasContent(section.getValue()))
-                .map(section -> section.getKey())
-                .toList();
+        List<String> sections =
+                file.flatMap(secret -> Data.text(secret, "settings.json")).flatMap(Json::readYaml).stream()
+                        .flatMap(settings -> settings.path("state").propertyStream())
+                        .filter(section -> hasContent(section.getValue()))
+                        .map(section -> section.getKey())
+                        .toList();
         if (sections.contains(SECRETS_SECTION)) {
             findings.obstacle("ECK gives the secure settings to the nodes in a file, because of the annotation "
                     + SECRETS_IN_FILE + ". They would stay in the cluster state, where nobody could change them. Remove"
                     + " the annotation while ECK manages the cluster, and wait until it has restarted the nodes:\n  "
                     + facts.commands()
-                            .kubectl("annotate", Kind.ECK.resource(), facts.source().name(), SECRETS_IN_FILE + "-"));
+                            .kubectl(
+                                    "annotate",
+                                    Kind.ECK.resource(),
+                                    facts.source().name(),
+                                    SECRETS_IN_FILE + "-"));
         }
         List<String> ofPolicy =
                 sections.stream().filter(name -> !name.equals(SECRETS_SECTION)).toList();
@@ -45,9 +48,10 @@ final class FileSettingsChecks {
                 || facts.secretOfEck("policy-config")
                         .filter(FileSettingsChecks::configuresNodes)
                         .isPresent()) {
-            findings.obstacle("A StackConfigPolicy gives config, secretMounts or secureSettings to the nodes, and the new"
-                    + " nodes would lack them. Move them into ECK's resource, and remove the policy while ECK manages the"
-                    + " cluster.");
+            findings.obstacle(
+                    "A StackConfigPolicy gives config, secretMounts or secureSettings to the nodes, and the new"
+                            + " nodes would lack them. Move them into ECK's resource, and remove the policy while ECK manages the"
+                            + " cluster.");
         }
     }
 

@@ -27,7 +27,8 @@ public final class Findings {
     /** Adds an obstacle if there are changes that the user has not accepted. Call it again after adding more. */
     public void requireConsent(Choices choices) {
         if (!changes.isEmpty() && !choices.acceptChanges()) {
-            obstacle("The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
+            obstacle(
+                    "The takeover changes what is listed under \"Changes\". Prepare for that, and add --accept-changes.");
         }
     }
 

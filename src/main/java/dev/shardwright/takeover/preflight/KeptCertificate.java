@@ -88,7 +88,8 @@ final class KeptCertificate {
         } else if (isFromUsersAuthority(certificate.get())) {
             issue();
             addTrustSecrets(mountedByClients());
-            findings.note("The operator issues and renews the certificate for HTTP, with the same authority and names.");
+            findings.note(
+                    "The operator issues and renews the certificate for HTTP, with the same authority and names.");
         } else {
             keep(certificate.get());
         }
@@ -100,7 +101,8 @@ final class KeptCertificate {
     }
 
     private boolean isFromUsersAuthority(String certificate) {
-        Secret secret = facts.usersSecret(spec.at("/certificates/authoritySecretName").asText())
+        Secret secret = facts.usersSecret(
+                        spec.at("/certificates/authoritySecretName").asText())
                 .orElse(null);
         if (secret == null) {
             return false;
@@ -144,26 +146,28 @@ final class KeptCertificate {
         boolean coversNewService = CertificateInfo.parse(certificate)
                 .orElseThrow()
                 .covers(service + "." + facts.namespace().name() + ".svc");
-        findings.change("Clients get the same certificate, from Secret " + secret + ". Nobody renews it, and it ends on "
-                + end + "." + (coversNewService ? "" : " It lacks the name of the new Service " + service + ".")
-                + " After the takeover, ca.crt in Secret " + String.join(", ", trusted)
-                + " also has the operator's authority. When all clients have read that, change to a certificate that"
-                + " the operator renews, with the old and the new names:\n  "
-                + facts.commands()
-                        .kubectl(
-                                "patch",
-                                Kind.CLUSTER.resource(),
-                                cluster,
-                                "--type=merge",
-                                "-p",
-                                "{\"spec\":{\"http\":{\"tls\":{\"secretName\":null}}}}"));
+        findings.change(
+                "Clients get the same certificate, from Secret " + secret + ". Nobody renews it, and it ends on "
+                        + end + "." + (coversNewService ? "" : " It lacks the name of the new Service " + service + ".")
+                        + " After the takeover, ca.crt in Secret " + String.join(", ", trusted)
+                        + " also has the operator's authority. When all clients have read that, change to a certificate that"
+                        + " the operator renews, with the old and the new names:\n  "
+                        + facts.commands()
+                                .kubectl(
+                                        "patch",
+                                        Kind.CLUSTER.resource(),
+                                        cluster,
+                                        "--type=merge",
+                                        "-p",
+                                        "{\"spec\":{\"http\":{\"tls\":{\"secretName\":null}}}}"));
     }
 
     /** Each pool of a chart can have a certificate with other names. */
     private void addNames() {
         Set<String> names = new LinkedHashSet<>(texts("subjectAltNames"));
         for (Service service : facts.source().services(facts.namespace())) {
-            String inNamespace = Metadata.name(service) + "." + facts.namespace().name();
+            String inNamespace =
+                    Metadata.name(service) + "." + facts.namespace().name();
             names.addAll(List.of(
                     Metadata.name(service), inNamespace, inNamespace + ".svc", inNamespace + ".svc.cluster.local"));
         }
@@ -180,7 +184,8 @@ final class KeptCertificate {
     private List<String> addTrustSecrets(List<String> secrets) {
         List<String> all = Stream.concat(
                         texts("trustSecrets").stream()
-                                .filter(name -> facts.namespace().get(Kind.SECRET, name).isPresent()),
+                                .filter(name ->
+                                        facts.namespace().get(Kind.SECRET, name).isPresent()),
                         secrets.stream())
                 .distinct()
                 .toList();
@@ -213,12 +218,13 @@ final class KeptCertificate {
         return source.sets().stream()
                 .map(NodeSet::podSpec)
                 .flatMap(pod -> pod.getVolumes().stream())
-                .anyMatch(volume ->
-                        volume.getSecret() != null && secret.equals(volume.getSecret().getSecretName()));
+                .anyMatch(volume -> volume.getSecret() != null
+                        && secret.equals(volume.getSecret().getSecretName()));
     }
 
     private List<String> publicSecretOfEck() {
-        return facts.secretOfEck("http-certs-public").map(Metadata::name).stream().toList();
+        return facts.secretOfEck("http-certs-public").map(Metadata::name).stream()
+                .toList();
     }
 
     private List<String> texts(String field) {

@@ -91,7 +91,8 @@ final class KeptCredentials {
         }
         copyReferenced(spec, "");
         if (facts.isRolling()) {
-            add(secret(TakeoverRecord.oldAuthorities(cluster), Map.of("ca.crt", TransportChecks.oldAuthorities(facts))));
+            add(secret(
+                    TakeoverRecord.oldAuthorities(cluster), Map.of("ca.crt", TransportChecks.oldAuthorities(facts))));
         }
         return List.copyOf(copies.values());
     }
@@ -101,7 +102,8 @@ final class KeptCredentials {
                 .password(facts.front())
                 .map(text -> text.replaceFirst("[\r\n]+$", ""))
                 .ifPresent(password -> {
-                    boolean named = facts.usersSecret(spec.at("/auth/elasticUser/secretName").asText())
+                    boolean named = facts.usersSecret(
+                                    spec.at("/auth/elasticUser/secretName").asText())
                             .flatMap(secret -> Data.text(secret, "password"))
                             .filter(password::equals)
                             .isPresent();
@@ -151,12 +153,14 @@ final class KeptCredentials {
         // The user may have given the printed resource another name, and the copy has the name of the cluster.
         Stream.of("userFiles", "roles").forEach(field -> {
             if (spec.at("/auth/" + field) instanceof ArrayNode entries) {
-                entries.removeIf(entry -> isOtherCopyOfUsers(entry.path("secretName").asText(), name));
+                entries.removeIf(
+                        entry -> isOtherCopyOfUsers(entry.path("secretName").asText(), name));
             }
         });
         Set<String> users = new HashSet<>(Set.of("elastic"));
         named("users", name)
-                .forEach(secret -> Data.text(secret, "username").map(String::strip).ifPresent(users::add));
+                .forEach(secret ->
+                        Data.text(secret, "username").map(String::strip).ifPresent(users::add));
         named("userFiles", name)
                 .forEach(secret -> users.addAll(
                         RealmFiles.entries(Data.text(secret, RealmFiles.USERS).orElse(""))
@@ -195,8 +199,8 @@ final class KeptCredentials {
     private List<Secret> named(String field, String except) {
         return spec.at("/auth/" + field)
                 .valueStream()
-                .flatMap(reference ->
-                        facts
+                .flatMap(
+                        reference -> facts
                                 .namespace()
                                 .get(Kind.SECRET, reference.path("secretName").asText())
                                 .stream())
@@ -224,7 +228,8 @@ final class KeptCredentials {
             return;
         }
         if (original.filter(facts::isOfOldOwner).isPresent()) {
-            ObjectMeta metadata = Metadata.of(prefix + Metadata.name(original.get()), Map.of(TakeoverRecord.LABEL, cluster));
+            ObjectMeta metadata =
+                    Metadata.of(prefix + Metadata.name(original.get()), Map.of(TakeoverRecord.LABEL, cluster));
             reference.put(field, add(Data.copy(original.get(), metadata)));
         } else if (facts.namespace().get(kind, name).isEmpty()
                 && !reference.path("optional").asBoolean()) {

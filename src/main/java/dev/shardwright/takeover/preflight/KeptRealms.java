@@ -60,7 +60,8 @@ final class KeptRealms {
                 .map(owner -> owner.user() + " (" + owner.keys() + " in the realm " + owner.realm() + ")")
                 .toList();
         if (!users.isEmpty()) {
-            findings.change("Users with API keys move to a realm with another name: " + ShortList.of(users) + "." + effect);
+            findings.change(
+                    "Users with API keys move to a realm with another name: " + ShortList.of(users) + "." + effect);
         }
     }
 

@@ -53,14 +53,10 @@ final class NameChecks {
             facts.namespace()
                     .get(Kind.CLAIM, node.after().claim())
                     .filter(claim -> ofOthers.test(claim)
-                            || (node.keepsVolume()
-                                    && !Volumes.volumeName(claim).equals(node.volume())))
+                            || (node.keepsVolume() && !Volumes.volumeName(claim).equals(node.volume())))
                     .ifPresent(taken::add);
         }
-        copies.forEach(copy -> facts.namespace()
-                .stored(copy)
-                .filter(ofOthers)
-                .ifPresent(taken::add));
+        copies.forEach(copy -> facts.namespace().stored(copy).filter(ofOthers).ifPresent(taken::add));
         if (!taken.isEmpty()) {
             findings.obstacle(
                     "The takeover needs the names of "

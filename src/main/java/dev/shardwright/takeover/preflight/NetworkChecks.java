@@ -50,15 +50,17 @@ final class NetworkChecks {
                         && Policies.rules(policy, Direction.Ingress).stream()
                                 .noneMatch(rule -> rule.peers().isEmpty() && rule.hasPort(set.httpPort(), "http"));
                 if (limitsClients) {
-                    findings.change(Metadata.title(policy)
+                    findings.change(
+                            Metadata.title(policy)
                                     + " limits who reaches the old pods, and the operator's policy opens port 9200 to all."
                                     + " To keep the limit, set spec.networkPolicy.disabled and write a policy for the new pods.");
                 }
                 if (Policies.peers(policy, Direction.Egress).stream()
                         .anyMatch(peer -> Selectors.matches(peer, set.podLabels())
                                 && !Selectors.matches(peer, Labels.of(record.cluster())))) {
-                    findings.change(Metadata.title(policy) + " lets clients reach the old pods by their labels. Add the label "
-                            + Labels.CLUSTER + "=" + record.cluster() + " as a peer.");
+                    findings.change(
+                            Metadata.title(policy) + " lets clients reach the old pods by their labels. Add the label "
+                                    + Labels.CLUSTER + "=" + record.cluster() + " as a peer.");
                 }
             }
         }
@@ -73,13 +75,15 @@ final class NetworkChecks {
         boolean open = policies.stream()
                 .flatMap(policy -> Policies.rules(policy, direction).stream())
                 .filter(rule -> rule.hasPort(Names.TRANSPORT_PORT, "transport"))
-                .anyMatch(rule -> rule.peers().isEmpty() || rule.peers().stream().anyMatch(one -> admits(one, namespace, peer)));
+                .anyMatch(rule ->
+                        rule.peers().isEmpty() || rule.peers().stream().anyMatch(one -> admits(one, namespace, peer)));
         return open ? List.of() : policies;
     }
 
     private static boolean admits(NetworkPolicyPeer peer, Namespace namespace, Map<String, String> pod) {
         return peer.getIpBlock() == null
-                && Selectors.matches(peer.getNamespaceSelector(), Map.of("kubernetes.io/metadata.name", namespace.name()))
+                && Selectors.matches(
+                        peer.getNamespaceSelector(), Map.of("kubernetes.io/metadata.name", namespace.name()))
                 && Selectors.matches(peer.getPodSelector(), pod);
     }
 }

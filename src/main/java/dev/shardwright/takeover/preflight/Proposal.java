@@ -51,7 +51,8 @@ final class Proposal {
                 .gitOpsSuspended(facts.choices().gitOpsSuspended())
                 .sourceKind(facts.source().kind())
                 .sourceName(facts.source().name())
-                .clusterUuid(cluster.flatMap(known -> known.view().clusterUuid()).orElse("unknown"))
+                .clusterUuid(
+                        cluster.flatMap(known -> known.view().clusterUuid()).orElse("unknown"))
                 .health(cluster.map(ClusterFacts::health).orElse(ClusterHealth.Status.GREEN))
                 .resource(draft.resource())
                 .nodes(nodes)
@@ -73,8 +74,7 @@ final class Proposal {
     }
 
     private static String seedHost(NodeSet set) {
-        return set.serviceName() + "."
-                + set.namespace().name() + ".svc";
+        return set.serviceName() + "." + set.namespace().name() + ".svc";
     }
 
     /** Master nodes move last, so that the other old nodes can always find one. */
@@ -112,9 +112,7 @@ final class Proposal {
                 .filter(pool -> sets.contains(draft.pools().get(pool)))
                 .toList();
         boolean namesPods = facts.source().kind() != SourceKind.ELASTIC_CHART
-                && sets.stream()
-                        .anyMatch(set ->
-                                set.serviceName().equals(Metadata.name(service)));
+                && sets.stream().anyMatch(set -> set.serviceName().equals(Metadata.name(service)));
         Map<String, String> selector = new TreeMap<>(Labels.selector(draft.name()));
         // Bitnami's nodes look for master nodes in the Services of all pools.
         if (!(namesPods && facts.source().kind() == SourceKind.BITNAMI)) {
@@ -128,8 +126,8 @@ final class Proposal {
         if (facts.isRolling()
                 && !Source.isHeadless(service)
                 && sets.stream().mapToInt(NodeSet::replicas).sum() == 1) {
-            findings.change(
-                    Metadata.title(service) + " has one pod, so its requests fail while this node moves. Add a node to avoid that.");
+            findings.change(Metadata.title(service)
+                    + " has one pod, so its requests fail while this node moves. Add a node to avoid that.");
         }
         Map<String, IntOrString> before = new TreeMap<>();
         Map<String, IntOrString> after = new TreeMap<>();

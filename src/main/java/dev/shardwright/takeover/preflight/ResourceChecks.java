@@ -118,16 +118,18 @@ final class ResourceChecks {
                         findings.obstacle(field + "roles: " + member.name() + " has " + member.roles() + "." + LATER));
         String size = pool.storage() == null ? null : pool.storage().size();
         facts.claims(set).stream()
-                .filter(claim -> size != null && Quantities.isMore(Volumes.size(claim).toString(), size))
+                .filter(claim ->
+                        size != null && Quantities.isMore(Volumes.size(claim).toString(), size))
                 .findFirst()
-                .ifPresent(claim -> findings.obstacle(field + "storage.size: " + Metadata.title(claim) + " has " + Volumes.size(claim).toString()
+                .ifPresent(claim -> findings.obstacle(field + "storage.size: " + Metadata.title(claim) + " has "
+                        + Volumes.size(claim).toString()
                         + ". Use at least the size of the largest claim, and change it after the takeover."));
         String storageClass = pool.storage() == null ? null : pool.storage().storageClassName();
         facts.claims(set).stream()
                 .filter(claim -> storageClass != null && !storageClass.equals(Volumes.storageClass(claim)))
                 .findFirst()
-                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + Metadata.title(claim) + " has \""
-                        + Volumes.storageClass(claim) + "\"." + LATER));
+                .ifPresent(claim -> findings.obstacle(field + "storage.storageClassName: " + Metadata.title(claim)
+                        + " has \"" + Volumes.storageClass(claim) + "\"." + LATER));
     }
 
     private static boolean has(List<String> roles, String role) {

@@ -81,7 +81,8 @@ public record SourceFacts(
     Optional<Secret> usersSecret(String name) {
         return namespace
                 .get(Kind.SECRET, name)
-                .filter(secret -> !isOfOldOwner(secret) && !Metadata.labels(secret).containsKey(TakeoverRecord.LABEL));
+                .filter(secret ->
+                        !isOfOldOwner(secret) && !Metadata.labels(secret).containsKey(TakeoverRecord.LABEL));
     }
 
     /** Returns ECK's Secret of this cluster whose name has this end. */

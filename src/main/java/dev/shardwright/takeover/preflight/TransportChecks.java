@@ -41,8 +41,7 @@ final class TransportChecks {
                         set + " does not use port 9300 between nodes. Change that with the old owner" + WAY_OUT);
             }
         }
-        if (facts.source().kind() == SourceKind.BITNAMI
-                && facts.source().sets().size() == 1) {
+        if (facts.source().kind() == SourceKind.BITNAMI && facts.source().sets().size() == 1) {
             findings.obstacle(
                     "If the last old node restarted, it would find no master: this release has one pool. Use --full-stop.");
         }

@@ -48,7 +48,8 @@ final class VolumeChecks {
                             + ", and Kubernetes does not apply fsGroup to its volumes."
                             + " Make them writable for group 0, or set runAsUser in the podTemplate.");
                 }
-                bytes += claim.flatMap(found -> Quantities.bytes(Volumes.size(found).toString()))
+                bytes += claim.flatMap(
+                                found -> Quantities.bytes(Volumes.size(found).toString()))
                         .orElse(0L);
             }
         }
@@ -79,7 +80,8 @@ final class VolumeChecks {
             }
             Quantity used = quota.getStatus().getUsed().getOrDefault(resource, new Quantity("0"));
             Quantity hard = quota.getStatus().getHard().get(resource);
-            if (used.getNumericalAmount().longValue() + needed > hard.getNumericalAmount().longValue()) {
+            if (used.getNumericalAmount().longValue() + needed
+                    > hard.getNumericalAmount().longValue()) {
                 findings.obstacle(Metadata.title(quota) + " has too little room for " + resource
                         + ": each volume has two claims until the end. Raise it.");
             }

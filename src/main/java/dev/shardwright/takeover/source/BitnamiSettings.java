@@ -39,7 +39,9 @@ record BitnamiSettings(NodeSet set) {
         }
         if (!isYes("SKIP_TRANSPORT_TLS")) {
             addTls(settings, NodeSecurity.TRANSPORT, "TRANSPORT_TLS_");
-            settings.put(NodeSecurity.TRANSPORT + "verification_mode", variable("TLS_VERIFICATION_MODE").orElse("full"));
+            settings.put(
+                    NodeSecurity.TRANSPORT + "verification_mode",
+                    variable("TLS_VERIFICATION_MODE").orElse("full"));
         }
         return settings;
     }

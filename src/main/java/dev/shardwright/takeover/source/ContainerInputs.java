@@ -26,7 +26,9 @@ public record ContainerInputs(PodSpec pod, Container container, Namespace namesp
         Optional<EnvVar> defined = definition(name);
         if (defined.isPresent()) {
             Optional<DataKey> key = key(defined.get());
-            return key.isPresent() ? key.get().text(namespace) : Optional.ofNullable(defined.get().getValue());
+            return key.isPresent()
+                    ? key.get().text(namespace)
+                    : Optional.ofNullable(defined.get().getValue());
         }
         return container.getEnvFrom().reversed().stream()
                 .flatMap(source -> key(source, name).stream())
@@ -85,9 +87,10 @@ public record ContainerInputs(PodSpec pod, Container container, Namespace namesp
             return Optional.empty();
         }
         String key = variable.substring(prefix.length());
-        return Optional.of(source.getSecretRef() != null
-                ? DataKey.ofSecret(source.getSecretRef().getName(), key)
-                : DataKey.ofConfigMap(source.getConfigMapRef().getName(), key));
+        return Optional.of(
+                source.getSecretRef() != null
+                        ? DataKey.ofSecret(source.getSecretRef().getName(), key)
+                        : DataKey.ofConfigMap(source.getConfigMapRef().getName(), key));
     }
 
     /** Returns a setting of a YAML file, flat or nested. Commas separate the entries of a list. */
@@ -110,20 +113,24 @@ public record ContainerInputs(PodSpec pod, Container container, Namespace namesp
     private static List<DataKey> keys(Volume volume, String path) {
         List<DataKey> keys = new ArrayList<>();
         if (volume.getSecret() != null) {
-            keys.add(DataKey.ofSecret(volume.getSecret().getSecretName(), keyAt(volume.getSecret().getItems(), path)));
+            keys.add(DataKey.ofSecret(
+                    volume.getSecret().getSecretName(), keyAt(volume.getSecret().getItems(), path)));
         }
         if (volume.getConfigMap() != null) {
-            keys.add(DataKey.ofConfigMap(volume.getConfigMap().getName(), keyAt(volume.getConfigMap().getItems(), path)));
+            keys.add(DataKey.ofConfigMap(
+                    volume.getConfigMap().getName(), keyAt(volume.getConfigMap().getItems(), path)));
         }
         if (volume.getProjected() == null) {
             return keys;
         }
         for (VolumeProjection part : volume.getProjected().getSources()) {
             if (part.getSecret() != null) {
-                keys.add(DataKey.ofSecret(part.getSecret().getName(), keyAt(part.getSecret().getItems(), path)));
+                keys.add(DataKey.ofSecret(
+                        part.getSecret().getName(), keyAt(part.getSecret().getItems(), path)));
             }
             if (part.getConfigMap() != null) {
-                keys.add(DataKey.ofConfigMap(part.getConfigMap().getName(), keyAt(part.getConfigMap().getItems(), path)));
+                keys.add(DataKey.ofConfigMap(
+                        part.getConfigMap().getName(), keyAt(part.getConfigMap().getItems(), path)));
             }
         }
         return keys;

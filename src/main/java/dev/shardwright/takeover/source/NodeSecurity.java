@@ -58,7 +58,8 @@ public record NodeSecurity(NodeSet set) {
     /** Returns the password of the user elastic, as the old owner has stored it. */
     public Optional<String> password() {
         return switch (set.kind()) {
-            case ECK -> DataKey.ofSecret(eckName() + "-es-elastic-user", "elastic").text(set.namespace());
+            case ECK ->
+                DataKey.ofSecret(eckName() + "-es-elastic-user", "elastic").text(set.namespace());
             case ELASTIC_CHART, BITNAMI -> set.variableOrFile(passwordVariable());
         };
     }

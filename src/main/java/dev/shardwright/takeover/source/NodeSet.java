@@ -46,7 +46,8 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
         if (isOfEck(set)) {
             return hasUsualName ? Optional.of(SourceKind.ECK) : Optional.empty();
         }
-        List<String> variables = container.getEnv().stream().map(EnvVar::getName).toList();
+        List<String> variables =
+                container.getEnv().stream().map(EnvVar::getName).toList();
         // A release with one node has no list of hosts.
         if (variables.contains("ELASTICSEARCH_CLUSTER_HOSTS")
                 || (hasUsualName && variables.contains("ELASTICSEARCH_CLUSTER_NAME"))
@@ -98,7 +99,8 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
     }
 
     public Optional<VolumeMount> dataMount() {
-        String path = setting("path.data").orElse(kind == SourceKind.BITNAMI ? "/bitnami/elasticsearch/data" : HOME + "/data");
+        String path = setting("path.data")
+                .orElse(kind == SourceKind.BITNAMI ? "/bitnami/elasticsearch/data" : HOME + "/data");
         return container.getVolumeMounts().stream()
                 .filter(mount -> mount.getMountPath().equals(path))
                 .findFirst();
@@ -113,21 +115,23 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
     }
 
     public long user() {
-        if (container.getSecurityContext() != null && container.getSecurityContext().getRunAsUser() != null) {
+        if (container.getSecurityContext() != null
+                && container.getSecurityContext().getRunAsUser() != null) {
             return container.getSecurityContext().getRunAsUser();
         }
-        if (podSpec().getSecurityContext() != null && podSpec().getSecurityContext().getRunAsUser() != null) {
+        if (podSpec().getSecurityContext() != null
+                && podSpec().getSecurityContext().getRunAsUser() != null) {
             return podSpec().getSecurityContext().getRunAsUser();
         }
         return 1000;
     }
 
     public int httpPort() {
-        return port("http.port",  Names.HTTP_PORT);
+        return port("http.port", Names.HTTP_PORT);
     }
 
     public int transportPort() {
-        return port("transport.port",  Names.TRANSPORT_PORT);
+        return port("transport.port", Names.TRANSPORT_PORT);
     }
 
     private int port(String setting, int usual) {
@@ -143,7 +147,8 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
 
     /** Returns a variable, or the file that the variable with the suffix _FILE names. */
     Optional<String> variableOrFile(String name) {
-        return variable(name).or(() -> variable(name + "_FILE").flatMap(this::file).flatMap(key -> key.text(namespace)));
+        return variable(name)
+                .or(() -> variable(name + "_FILE").flatMap(this::file).flatMap(key -> key.text(namespace)));
     }
 
     /** Returns the key from which a variable gets its value when a pod starts. */
@@ -159,12 +164,15 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
         Optional<DataKey> yml = kind == SourceKind.ECK
                 ? Optional.of(DataKey.ofSecret(name() + "-es-config", "elasticsearch.yml"))
                 : file("elasticsearch.yml");
-        String inCapitals = "ES_SETTING_" + name.replace("_", "__").replace('.', '_').toUpperCase(Locale.ROOT);
+        String inCapitals =
+                "ES_SETTING_" + name.replace("_", "__").replace('.', '_').toUpperCase(Locale.ROOT);
         return variable(name).or(() -> variable(inCapitals)).or(() -> settingIn(yml, name));
     }
 
     Optional<String> settingIn(Optional<DataKey> yml, String name) {
-        return yml.flatMap(key -> key.text(namespace)).flatMap(Json::readYaml).flatMap(all -> ContainerInputs.find(all, name));
+        return yml.flatMap(key -> key.text(namespace))
+                .flatMap(Json::readYaml)
+                .flatMap(all -> ContainerInputs.find(all, name));
     }
 
     /** Returns where a file comes from. A relative path begins in the configuration folder. */

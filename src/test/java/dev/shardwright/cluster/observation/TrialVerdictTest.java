@@ -35,7 +35,8 @@ class TrialVerdictTest {
     void onlyAnObstacleThatANodeWouldNotHaveIsSkipped(
             String limit, int seconds, String status, State expected, String message) {
         String reduced = limit.equals("1280Mi") ? "Heap,prepare,elasticsearch" : "";
-        Pod pod = Serialization.unmarshal("""
+        Pod pod = Serialization.unmarshal(
+                """
                 metadata:
                   name: es-all-trial
                   creationTimestamp: "%s"

@@ -56,8 +56,9 @@ class DamageRuleTest {
         Scene scene = threeDataNodes("w/0: es-data-0 !es-data-1").current("es-data-1");
         assertThat(scene.steps()).isEmpty();
 
-        scene.pod("es-data-1", pod -> pod.createdAt(Fixtures.NOW.minusSeconds(30).toString())
-                .ready());
+        scene.pod(
+                "es-data-1",
+                pod -> pod.createdAt(Fixtures.NOW.minusSeconds(30).toString()).ready());
         assertThat(scene.steps()).containsExactly(new ElasticsearchStep.RetryFailedShards());
     }
 

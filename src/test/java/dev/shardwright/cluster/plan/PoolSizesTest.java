@@ -105,7 +105,8 @@ class PoolSizesTest {
                 s.bootstrap(),
                 List.of(
                         new NodePlanStatus("es-data-3", Intent.Remove, "Member", "NoRoomForShards", ""),
-                        new NodePlanStatus("es-data-5", Intent.Create, "Absent", null, "")), List.of(),
+                        new NodePlanStatus("es-data-5", Intent.Create, "Absent", null, "")),
+                List.of(),
                 s.autoscaling(),
                 s.certificates(),
                 s.conditions(),

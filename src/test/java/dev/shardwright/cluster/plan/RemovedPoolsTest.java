@@ -18,9 +18,7 @@ class RemovedPoolsTest {
     }
 
     private static Scene renamedWhileBroken() {
-        return renamed()
-                .pod("es-old-0", RemovedPoolsTest::crashes)
-                .facts(Fixtures.failedPoll(FailureKind.NO_MASTER));
+        return renamed().pod("es-old-0", RemovedPoolsTest::crashes).facts(Fixtures.failedPoll(FailureKind.NO_MASTER));
     }
 
     @Test
@@ -67,7 +65,8 @@ class RemovedPoolsTest {
     }
 
     private static Pods crashes(Pods pod) {
-        return pod.waiting("CrashLoopBackOff", "back-off", 4, "java.lang.IllegalArgumentException: unknown setting [x]");
+        return pod.waiting(
+                "CrashLoopBackOff", "back-off", 4, "java.lang.IllegalArgumentException: unknown setting [x]");
     }
 
     private static PoolTarget old(Scene scene) {

@@ -15,7 +15,8 @@ class ElasticsearchYmlTest {
                 .contains("\"" + setting + "\": -100")
                 .doesNotContain("file1");
         assertThat(OwnedSettings.why(setting, false)).isEmpty();
-        assertThat(OwnedSettings.why(setting.replace("order", "enabled"), false)).isPresent();
+        assertThat(OwnedSettings.why(setting.replace("order", "enabled"), false))
+                .isPresent();
         assertThat(EnvironmentSettings.why(setting, false)).isPresent();
     }
 

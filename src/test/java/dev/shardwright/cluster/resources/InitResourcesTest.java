@@ -26,10 +26,9 @@ class InitResourcesTest {
     void eachInitContainerHasTheResourcesOfElasticsearch(String pool) {
         RenderedPod pod = RenderedPod.of("7.17.29", pool, "plugins: [analysis-icu]", OptionalInt.of(1));
 
-        assertThat(pod.template().getSpec().getInitContainers())
-                .hasSize(4)
-                .allSatisfy(init -> assertThat(init.getResources())
-                        .isEqualTo(pod.elasticsearch().getResources()));
+        assertThat(pod.template().getSpec().getInitContainers()).hasSize(4).allSatisfy(init -> assertThat(
+                        init.getResources())
+                .isEqualTo(pod.elasticsearch().getResources()));
     }
 
     @Test
@@ -41,8 +40,8 @@ class InitResourcesTest {
 
     @Test
     void aLowerLimitInThePodTemplateLowersTheRequest() {
-        ResourceRequirements resources =
-                ofPrepare("podTemplate: {spec: {initContainers: [{name: prepare, resources: {limits: {memory: 600Mi}}}]}}");
+        ResourceRequirements resources = ofPrepare(
+                "podTemplate: {spec: {initContainers: [{name: prepare, resources: {limits: {memory: 600Mi}}}]}}");
 
         assertThat(resources.getRequests()).isEqualTo(Map.of("memory", new Quantity("600Mi")));
         assertThat(resources.getLimits()).isEqualTo(resources.getRequests());
@@ -60,6 +59,9 @@ class InitResourcesTest {
     }
 
     private static ResourceRequirements ofPrepare(String pool) {
-        return RenderedPod.of("9.5.3", pool).initContainer("prepare").orElseThrow().getResources();
+        return RenderedPod.of("9.5.3", pool)
+                .initContainer("prepare")
+                .orElseThrow()
+                .getResources();
     }
 }

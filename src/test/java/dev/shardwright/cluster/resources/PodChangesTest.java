@@ -40,10 +40,10 @@ class PodChangesTest {
 
     @Test
     void eachComponentOfTheInputsIsNamedAsAField() throws ReflectiveOperationException {
-        PodInputs plain = inputs(
-                Fixtures.clusterWith("http: {tls: {disabled: true}}"), OptionalInt.empty());
+        PodInputs plain = inputs(Fixtures.clusterWith("http: {tls: {disabled: true}}"), OptionalInt.empty());
         RecordComponent[] components = PodInputs.class.getRecordComponents();
-        Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Class<?>[] types =
+                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         for (RecordComponent changed : components) {
             Object[] values = new Object[components.length];
             for (int i = 0; i < values.length; i++) {

@@ -68,7 +68,8 @@ class StoredInputsTest {
 
     private static ControllerRevision recordOf(ElasticCluster cluster) {
         NodePool pool = cluster.getSpec().nodePools().getFirst();
-        return Fixtures.revision(cluster, pool, Optional.empty()).asRecord(cluster, PodInputs.of(cluster, pool, OptionalInt.empty()));
+        return Fixtures.revision(cluster, pool, Optional.empty())
+                .asRecord(cluster, PodInputs.of(cluster, pool, OptionalInt.empty()));
     }
 
     private static ControllerRevision record(String name, Map<String, String> annotations) {

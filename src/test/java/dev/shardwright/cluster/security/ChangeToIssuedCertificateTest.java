@@ -188,11 +188,10 @@ class ChangeToIssuedCertificateTest {
     /** Reconciles and writes until nothing changes. */
     private Credentials settle() {
         for (int round = 0; round < 3; round++) {
-            writes(store.reconcile())
-                    .forEach(write -> store.users
-                            .get(write.getMetadata().getName())
-                            .getData()
-                            .putAll(write.getData()));
+            writes(store.reconcile()).forEach(write -> store.users
+                    .get(write.getMetadata().getName())
+                    .getData()
+                    .putAll(write.getData()));
         }
         Map<String, Secret> before = new TreeMap<>(store.own);
         Credentials credentials = store.reconcile();
@@ -219,7 +218,9 @@ class ChangeToIssuedCertificateTest {
     }
 
     private CertificateInfo presented() {
-        return store.text("es-http-certs", "tls.crt").flatMap(CertificateInfo::parse).orElseThrow();
+        return store.text("es-http-certs", "tls.crt")
+                .flatMap(CertificateInfo::parse)
+                .orElseThrow();
     }
 
     private String text(String key) {

@@ -159,7 +159,7 @@ class KibanaLoginsTest {
         store.users.computeIfPresent(metadata.getName(), (name, secret) -> new SecretBuilder(secret)
                 .withMetadata(metadata)
                 .build());
-        }
+    }
 
     private static Kibana kibana(String uid) {
         Kibana kibana = new Kibana();

@@ -17,7 +17,9 @@ class LastRestartTest {
 
     /** With the ControllerRevisions that the pods have. */
     private static Scene changed() {
-        return unchanged().changed().world(world -> unchanged().observe().revisions().forEach(world::revision));
+        return unchanged()
+                .changed()
+                .world(world -> unchanged().observe().revisions().forEach(world::revision));
     }
 
     @Test

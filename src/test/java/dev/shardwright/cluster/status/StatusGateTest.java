@@ -80,7 +80,8 @@ class StatusGateTest {
                 "5/5",
                 null,
                 null,
-                List.of(), List.of(),
+                List.of(),
+                List.of(),
                 List.of(new AutoscalingStatus("data", replicas, "1Gi", reason, null, null, null, null, null)),
                 List.of(),
                 List.of(),
@@ -148,7 +149,18 @@ class StatusGateTest {
 
     private static ElasticClusterStatus status(String nodes, Condition condition) {
         return new ElasticClusterStatus(
-                1L, "unknown", null, null, nodes, null, null, List.of(), List.of(), List.of(), List.of(), List.of(condition),
+                1L,
+                "unknown",
+                null,
+                null,
+                nodes,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(condition),
                 null);
     }
 

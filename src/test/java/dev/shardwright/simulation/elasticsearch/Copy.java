@@ -144,7 +144,8 @@ public final class Copy {
     }
 
     void lose(long delayed) {
-        Optional<String> last = node.filter(holder -> holder.version().major() > 7).map(EsNode::name);
+        Optional<String> last =
+                node.filter(holder -> holder.version().major() > 7).map(EsNode::name);
         history = new History(history.failedOn(), last, history.failedAt());
         state = State.UNASSIGNED;
         node = Optional.empty();

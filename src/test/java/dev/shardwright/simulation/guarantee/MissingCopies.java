@@ -12,7 +12,8 @@ final class MissingCopies {
     /** Call this after each event. */
     void update(World world) {
         for (String node : world.elasticsearch().routing().nodesOfMissingCopies()) {
-            world.member(node).ifPresent(member -> lastSeen.put(member, world.clock().now()));
+            world.member(node)
+                    .ifPresent(member -> lastSeen.put(member, world.clock().now()));
         }
     }
 

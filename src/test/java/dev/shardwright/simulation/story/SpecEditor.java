@@ -102,7 +102,8 @@ record SpecEditor(ElasticClusterSpec spec) {
 
     ElasticClusterSpec httpCertificate(String secretName) {
         Http http = new Http(
-                new HttpTls(secretName, null, null, null, null, null), spec.http().service());
+                new HttpTls(secretName, null, null, null, null, null),
+                spec.http().service());
         return with(
                 spec.version(),
                 spec.image(),
