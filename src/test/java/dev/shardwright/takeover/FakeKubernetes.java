@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /** An API server that stores objects, with versions, generations and preconditions. */
 final class FakeKubernetes implements Kubernetes {
     private final Map<Kind<?>, Map<String, StoredObject>> objects = new HashMap<>();
-    private final Map<StoredObject, HasMetadata> typed = new IdentityHashMap<>();
+    private final IdentityHashMap<StoredObject, HasMetadata> typed = new IdentityHashMap<>();
     private final String namespace;
     private final Map<String, FakeKubernetes> namespaces;
     private int version;
