@@ -23,7 +23,7 @@ final class PreviewSection implements Section {
             kind: ElasticCluster
             metadata: {name: search-%1$d}
             spec:
-              version: 9.5.3
+              version: 9.1.0
               config: {node.attr.team: team-%1$d}
               nodePools:
                 - {name: master, replicas: 3, roles: [master], storage: {size: 1%1$dGi}}

@@ -8,6 +8,7 @@ import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -120,7 +121,7 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void quotaCountsTheChangedPodsInPlaceOfTheExistingOnes() {
-        quota("9Gi");
+        quota("9Gi", "4Gi");
 
         update("es", spec("10Gi", ""));
         awaitFailure("exceeded quota: team allows limits.memory=9Gi, and the namespace would need 10Gi");
@@ -135,8 +136,28 @@ class TrialApiServerTest extends OperatorTest {
     }
 
     @Test
+    void quotaCountsEachPodOfAHalfDoneChangeWithItsOwnSize() {
+        String two = spec("4Gi", "").replace("replicas: 1", "replicas: 2");
+        update("es", two);
+        patiently().until(() -> replicas("es-all") == 2);
+        Pod larger = client.pods().inNamespace(namespace).withName("es-all-0").get();
+        larger.setMetadata(new ObjectMetaBuilder(larger.getMetadata())
+                .withName("es-all-1")
+                .withResourceVersion(null)
+                .addToAnnotations(Labels.REVISION, "larger")
+                .build());
+        larger.getSpec().getContainers().getFirst().setResources(pod("8Gi").getSpec().getContainers().getFirst().getResources());
+        report(client.resource(larger).create(), RUNS);
+        quota("18Gi", "12Gi");
+
+        update("es", two.replace("4Gi", "8Gi"));
+
+        awaitTrialPod();
+    }
+
+    @Test
     void changeGoesOnIfTheQuotaHasNoRoomForTheTrialPod() {
-        quota("5Gi");
+        quota("5Gi", "4Gi");
 
         update("es", spec("5Gi", ""));
 
@@ -202,14 +223,14 @@ class TrialApiServerTest extends OperatorTest {
         client.resource("---\n" + manifest).inNamespace(namespace).create();
     }
 
-    /** No controller counts the node here. */
-    private void quota(String limit) {
+    /** No controller counts the nodes here. */
+    private void quota(String limit, String used) {
         apply("{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {limits.memory: %s}}}"
                 .formatted(limit));
         ResourceQuota quota =
                 client.resourceQuotas().inNamespace(namespace).withName("team").get();
         quota.setStatus(
-                new ResourceQuotaStatus(quota.getSpec().getHard(), Map.of("limits.memory", new Quantity("4Gi"))));
+                new ResourceQuotaStatus(quota.getSpec().getHard(), Map.of("limits.memory", new Quantity(used))));
         client.resource(quota).updateStatus();
         awaitRefusalOfPod("20Gi", "exceeded quota");
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.command.CommandRun;
 import dev.shardwright.operator.Main;
@@ -239,6 +240,13 @@ class TakeoverApiServerTest {
         String credentials = "elasticsearch-master-credentials";
         kubernetes.write(Data.newSecret(credentials, Map.of()));
         kubernetes.write(Data.newSecret(used, eck.api.require(Kind.SECRET, used).labels()));
+
+        for (World world : List.of(chart, eck)) {
+            ObjectNode cluster = world.api.all(Kind.CLUSTER).getFirst().json().deepCopy();
+            cluster.remove("status");
+            cluster.withObject("/metadata").retain("name");
+            server.client().resource(cluster.toString()).inNamespace(namespace).create();
+        }
 
         for (String command : Pasted.commands(chart.output() + eck.output())) {
             List<String> words = new ArrayList<>(Pasted.calls(command).getLast());

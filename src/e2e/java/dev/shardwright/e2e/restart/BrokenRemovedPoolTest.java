@@ -52,15 +52,10 @@ class BrokenRemovedPoolTest {
 
         assertThat(podNames(cluster)).containsExactly("single-new-0");
         assertThat(cluster.elastic().count("books")).isEqualTo(DOCUMENTS);
-        assertThat(namespace
-                        .client()
-                        .v1()
-                        .events()
-                        .inNamespace(namespace.name())
-                        .list()
-                        .getItems())
-                .filteredOn(event -> event.getReason().equals("RestartingNodes"))
+        assertThat(cluster.events())
+                .filteredOn(event -> event.contains(" RestartingNodes: "))
                 .singleElement()
-                .satisfies(event -> assertThat(event.getMessage()).contains("spec.config[no.such.setting]"));
+                .asString()
+                .contains("spec.config[no.such.setting]");
     }
 }

@@ -1,14 +1,14 @@
 package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.NodePool;
+
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.KubernetesAction;
 import dev.shardwright.cluster.plan.Trials;
 import dev.shardwright.cluster.resources.RestartRequest;
-import dev.shardwright.cluster.resources.Revision;
+
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,18 +77,9 @@ public final class KubernetesActions {
         return failures;
     }
 
-    /** Does the steps of the trials. */
-    List<ApplyFailure> runTrials(ElasticCluster cluster, Observation seen, Trials trials, String registry) {
-        Map<String, Revision> revisions = new HashMap<>();
-        Function<NodePool, Revision> wanted = pool -> revisions.computeIfAbsent(
-                pool.name(),
-                name -> Revision.of(
-                        cluster,
-                        pool,
-                        seen.secureSettings(),
-                        registry,
-                        hash -> seen.frozenTemplate(cluster, name, hash)));
-        return new TrialRunner(api, caches, cluster, seen, wanted).run(trials);
+    /** Does the steps of the trials, with the revisions that the spec requires. */
+    List<ApplyFailure> runTrials(ElasticCluster cluster, Observation seen, Trials trials, PoolObjects pools) {
+        return new TrialRunner(api, caches, cluster, seen, pools::revision).run(trials);
     }
 
     /** Deletes one of the operator's own objects, if it exists in the version that the cache has. */

@@ -69,7 +69,7 @@ public final class PlanExecutor {
         if (!plan.mayAct()) {
             return withoutSpec(cluster, seen, plan, credentials);
         }
-        PoolObjects pools = new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
+        PoolObjects pools = pools(cluster, seen, plan);
         List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
         if (!failures.isEmpty()) {
             failures.addAll(withoutSpec(cluster, seen, plan, credentials));
@@ -92,7 +92,7 @@ public final class PlanExecutor {
             failures.addAll(foreign.values());
         }
         Trials trials = podsCanStart ? plan.trials() : plan.trials().withoutSteps();
-        failures.addAll(actions.runTrials(cluster, seen, trials, registry));
+        failures.addAll(actions.runTrials(cluster, seen, trials, pools));
         failures.addAll(services.write(cluster, seen));
         followSpec(failures, cluster, Writer.AfterPods);
         failures.addAll(budgets.write(cluster, seen, plan));
@@ -107,6 +107,10 @@ public final class PlanExecutor {
         return List.copyOf(failures);
     }
 
+    private PoolObjects pools(ElasticCluster cluster, Observation seen, Plan plan) {
+        return new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
+    }
+
     /** The steps while the spec is not applied. Kubernetes still evicts pods, and starts them on other hosts. */
     private List<ApplyFailure> withoutSpec(
             ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
@@ -118,7 +122,7 @@ public final class PlanExecutor {
         if (!plan.mayMaintain()) {
             endRevokedLogins(cluster, credentials).ifPresent(failures::add);
         }
-        failures.addAll(actions.runTrials(cluster, seen, plan.trials().withoutSteps(), registry));
+        failures.addAll(actions.runTrials(cluster, seen, plan.trials().withoutSteps(), pools(cluster, seen, plan)));
         seen.statefulSets().forEach(actions::markIgnoredRestart);
         if (hasZonesForPods(cluster, seen)) {
             apply(failures, cluster, new ClusterObjects(cluster).zones(seen.zones()));
@@ -156,8 +160,7 @@ public final class PlanExecutor {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);
         failures.addAll(budgets.write(cluster, seen, plan));
-        new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry)
-                .withoutBootstrapSettings()
+        pools(cluster, seen, plan).withoutBootstrapSettings()
                 .forEach(set -> apply(failures, cluster, seen, set));
         failures.addAll(actions.execute(cluster, plan.actions()));
         return List.copyOf(failures);

@@ -134,7 +134,7 @@ final class PoolObjects {
     }
 
     /** ControllerRevision and StatefulSet of a pool are created from the same revision. */
-    private Revision revision(NodePool pool) {
+    Revision revision(NodePool pool) {
         return revisions.computeIfAbsent(
                 pool.name(),
                 name -> Revision.of(

@@ -46,6 +46,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +103,7 @@ final class TrialRunner {
     /** All pools are checked before the first trial pod uses a part of a quota. */
     private void start(Map<NodePool, Step.Start> starts, Trials trials) {
         List<Replacement> replacements = new ArrayList<>();
-        trials.all().forEach(trial -> replacement(trial.pool()).ifPresent(replacements::add));
+        trials.all().forEach(trial -> replacements.addAll(replacements(trial.pool())));
         List<NodePool> admitted = new ArrayList<>();
         starts.forEach((pool, start) -> {
             Optional<String> refusal = new Admission(api)
@@ -234,18 +238,20 @@ final class TrialRunner {
         return Optional.empty();
     }
 
-    /** The cached pods have no resources. A pod from the API server also has what admission has added to it. */
-    private Optional<Replacement> replacement(NodePool pool) {
+    /**
+     * One for each revision that pods have, because an earlier change may be half done. The cached pods have no resources. A pod
+     * from the API server also has what admission has added to it.
+     */
+    private List<Replacement> replacements(NodePool pool) {
         List<Pod> pods = pods(pool);
-        if (pods.isEmpty()) {
-            return Optional.empty();
+        PodSpec after = revisions.apply(pool).template().getSpec();
+        List<Replacement> replacements = new ArrayList<>();
+        for (List<Pod> alike : pods.stream().collect(groupingBy(Observation::revisionOf, TreeMap::new, toList())).values()) {
+            int added = replacements.isEmpty() ? pool.replicas() - pods.size() : 0;
+            api.read(alike.getFirst())
+                    .ifPresent(pod -> replacements.add(new Replacement(alike.size(), pod.getSpec(), alike.size() + added, after)));
         }
-        return api.read(pods.getFirst())
-                .map(existing -> new Replacement(
-                        pods.size(),
-                        existing.getSpec(),
-                        pool.replicas(),
-                        revisions.apply(pool).template().getSpec()));
+        return replacements;
     }
 
     private Optional<String> missingClaim(NodePool pool) {

@@ -9,6 +9,8 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.Awareness;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.ClusterHealthBuilder;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.YmlSettings;
@@ -45,6 +47,16 @@ final class ExpectedCluster {
         createNodes();
         noteMovingOnlyCopies();
         noteLateReplicas();
+        noteChangeUnderWay();
+    }
+
+    /** Where shards and votes are after a node has started or stopped is up to Elasticsearch. */
+    private void noteChangeUnderWay() {
+        first.nodes().stream()
+                .filter(node -> isStarting(node) || (node.is(Intent.Remove) && !node.isUp() && !node.fails()))
+                .findFirst()
+                .ifPresent(node -> unknown.add("whether the same rules block the change when " + node.name()
+                        + " has started or stopped: preview it again then"));
     }
 
     /** A replica that has no place yet can still get one on a node that leaves, and must then be drained too. */
@@ -88,7 +100,7 @@ final class ExpectedCluster {
                 facts.masterNode(),
                 members,
                 new ElasticsearchFacts.Votes(voters(), facts.votes().exclusions()),
-                facts.health(),
+                health(),
                 Optional.of(shards.details()),
                 facts.writeBlocks(),
                 facts.explanation());
@@ -100,6 +112,15 @@ final class ExpectedCluster {
                 first.problems(),
                 List.copyOf(nodes.values()),
                 first.now());
+    }
+
+    /** The health is read before the shards, so it can still be red when all primary shards have started. */
+    private ClusterHealth health() {
+        ClusterHealth read = facts.health();
+        if (read.status() != ClusterHealth.Status.RED || !shards.details().table().lostPrimaries().isEmpty()) {
+            return read;
+        }
+        return ClusterHealthBuilder.builder(read).status(ClusterHealth.Status.YELLOW).build();
     }
 
     /** Restarts or removes a node, as its intent says. */

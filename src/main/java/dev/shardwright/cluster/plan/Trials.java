@@ -32,7 +32,13 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
             String message,
             boolean keepsTemplate,
             Optional<Step> step,
-            List<Instant> deadlines) {}
+            List<Instant> deadlines) {
+
+        /** False if only admission is checked. */
+        public boolean hasPod() {
+            return !(step.orElse(null) instanceof Step.Start start) || start.needsPod();
+        }
+    }
 
     /** What to do next for a trial. Each step has the record that the StatefulSet gets or that it starts from. */
     public sealed interface Step {

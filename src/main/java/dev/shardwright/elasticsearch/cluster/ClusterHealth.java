@@ -1,6 +1,9 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /** The answer of {@code GET /_cluster/health}. */
+@RecordBuilder
 public record ClusterHealth(
         String clusterName,
         Status status,

@@ -231,6 +231,7 @@ public final class ClusterChanges {
                 .forEach(trial -> findings.blocked.add(
                         "the trial of pool " + trial.pool().name() + " has failed: " + trial.message()));
         List<String> tried = trials.in(TrialStatus.State.Running).stream()
+                .filter(Trials.Trial::hasPod)
                 .map(trial -> trial.pool().name())
                 .toList();
         if (!tried.isEmpty()) {

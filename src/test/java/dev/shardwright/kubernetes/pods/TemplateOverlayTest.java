@@ -137,7 +137,7 @@ class TemplateOverlayTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(prepare.getResources().getLimits().get("memory").toString()).isEqualTo("1Gi");
-        assertThat(prepare.getResources().getRequests()).containsKey("cpu");
+        assertThat(prepare.getResources().getRequests()).containsKey("memory");
     }
 
     /** Only one of the fields of a variable, a volume or a probe can be set, so the API server would refuse both. */
