@@ -48,6 +48,8 @@ final class PreviewStory {
     /** The same with any status. Elasticsearch delays the allocation of a replica for minutes. */
     private static final int BLOCKED_AFTER = 1_200_000;
 
+    private static final int GIVES_UP_AFTER = 3 * BLOCKED_AFTER;
+
     /** The other mistakes make pods that do not start, which only a trial finds. */
     private static final List<Edit> VALID = List.of(
             Edit.SCALE_UP,
@@ -180,6 +182,10 @@ final class PreviewStory {
         }
         if (!finished) {
             seen.accept(Case.BLOCKED);
+            // A user for whom no advice helps takes the edit back.
+            if (!loop.until(GIVES_UP_AFTER).isEmpty()) {
+                world.edit(old);
+            }
             loop.settle();
         }
         // A user who is blocked may keep a node, which is another edit.

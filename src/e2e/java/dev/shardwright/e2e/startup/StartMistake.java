@@ -90,10 +90,9 @@ public record StartMistake(
                             "{apiVersion: v1, kind: LimitRange, metadata: {name: small}, spec: {limits: [{type: Container, max: {memory: 600Mi}}]}}"),
                     "maximum memory usage per Container is 600Mi",
                     "LimitRange"),
-            new StartMistake(
+            namespace(
                     "a privileged container under Pod Security",
                     namespace -> namespace.enforce("restricted"),
-                    (manifest, pool) -> manifest.put("/kernel", "{maxMapCount: {mode: InitContainer}}"),
                     "violates PodSecurity.*privileged",
                     "spec.kernel.maxMapCount.mode"),
             pod(

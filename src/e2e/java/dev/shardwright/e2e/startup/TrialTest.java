@@ -39,7 +39,7 @@ class TrialTest {
     void nodeRestartsOnlyAfterATrialPodHasStartedBesideTheCluster(
             int major, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("trial").enforce("restricted");
+        TestNamespace namespace = namespaces.open("trial");
         ClusterManifest single = ClusterManifest.load("single").withVersion(AVAILABLE.major(major));
         Cluster cluster = namespace.apply(single).awaitGreen();
         Map<String, String> before = cluster.incarnations();

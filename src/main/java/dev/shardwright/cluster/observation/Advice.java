@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.kubernetes.Names;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -60,6 +61,10 @@ public final class Advice {
             new Entry(
                     "usage per (Container|Pod)|limit to request ratio",
                     "Change nodePools[].resources, or the LimitRange"),
+            new Entry(
+                    "violates PodSecurity.*" + Names.MAX_MAP_COUNT_CONTAINER,
+                    "This namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
+                            + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts"),
             new Entry("violates PodSecurity", "Correct the podTemplate, or use a namespace that allows this"),
             new Entry(
                     "(secret|configmap|serviceaccount|persistentvolumeclaim) \"[^\"]*\" not found|no PriorityClass",

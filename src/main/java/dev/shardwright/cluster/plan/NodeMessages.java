@@ -4,7 +4,7 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Create;
 import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.MaxMapCount;
+
 import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
@@ -29,7 +29,7 @@ final class NodeMessages {
     /** What the node itself waits for, or why it fails. */
     static String of(NodeView node, PlanContext s) {
         if (node.is(Create)) {
-            return refusal(node, s).map(f -> refused(f.message(), s)).orElse("");
+            return refusal(node, s).map(f -> Advice.after(WaitingCause.ofCreation(f.message()))).orElse("");
         }
         if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
             return "stopped: spec.hibernate is true, and its volume is kept";
@@ -113,17 +113,6 @@ final class NodeMessages {
         return Optional.ofNullable(s.seen()
                 .creationFailures()
                 .get(Names.statefulSet(s.cluster().getMetadata().getName(), node.pool())));
-    }
-
-    private static String refused(String event, PlanContext s) {
-        String cause = WaitingCause.ofCreation(event);
-        boolean privileged = s.cluster().getSpec().kernel().maxMapCount().mode() == MaxMapCount.Mode.InitContainer;
-        return cause.contains("PodSecurity") && privileged
-                ? Advice.join(
-                        cause,
-                        "This namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
-                                + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts")
-                : Advice.after(cause);
     }
 
     private static String changes(NodeView node, PlanContext s) {

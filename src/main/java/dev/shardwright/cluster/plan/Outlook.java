@@ -71,6 +71,15 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
                 .map(RestartReason::cause);
     }
 
+    /** Whether a node stops, or has just started. The cluster can have no master until that is over. */
+    public static boolean isBetweenTwoStarts(NodePlan node, Instant now) {
+        return !node.view().fails()
+                && node.view()
+                        .pod()
+                        .filter(pod -> pod.isMarkedForDeletion() || !StuckPods.isLate(pod, now))
+                        .isPresent();
+    }
+
     /** Restarts come first: where a drained shard goes is a guess, and a guess must not become an obstacle. */
     private static Optional<NodeView> next(PlanContext s) {
         Stream<NodeView> removals = s.with(Intent.Remove).sorted(NodePlanner.order(s));

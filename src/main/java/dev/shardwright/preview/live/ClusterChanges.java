@@ -211,6 +211,7 @@ public final class ClusterChanges {
                         .filter(known -> known.masterNode().isEmpty())
                         .isPresent());
         return isDown
+                && after.plan().nodes().stream().noneMatch(node -> Outlook.isBetweenTwoStarts(node, after.now()))
                 && after.with(Intent.Create).findAny().isEmpty()
                 && after.with(Intent.Restart).noneMatch(node -> node.view().idle());
     }
