@@ -146,7 +146,10 @@ class TrialApiServerTest extends OperatorTest {
                 .withResourceVersion(null)
                 .addToAnnotations(Labels.REVISION, "larger")
                 .build());
-        larger.getSpec().getContainers().getFirst().setResources(pod("8Gi").getSpec().getContainers().getFirst().getResources());
+        larger.getSpec()
+                .getContainers()
+                .getFirst()
+                .setResources(pod("8Gi").getSpec().getContainers().getFirst().getResources());
         report(client.resource(larger).create(), RUNS);
         quota("18Gi", "12Gi");
 

@@ -1,14 +1,12 @@
 package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
-
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.KubernetesAction;
 import dev.shardwright.cluster.plan.Trials;
 import dev.shardwright.cluster.resources.RestartRequest;
-
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -33,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

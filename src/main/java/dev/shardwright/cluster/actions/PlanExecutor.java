@@ -160,8 +160,7 @@ public final class PlanExecutor {
         List<ApplyFailure> failures = new ArrayList<>();
         secrets(failures, cluster, credentials);
         failures.addAll(budgets.write(cluster, seen, plan));
-        pools(cluster, seen, plan).withoutBootstrapSettings()
-                .forEach(set -> apply(failures, cluster, seen, set));
+        pools(cluster, seen, plan).withoutBootstrapSettings().forEach(set -> apply(failures, cluster, seen, set));
         failures.addAll(actions.execute(cluster, plan.actions()));
         return List.copyOf(failures);
     }

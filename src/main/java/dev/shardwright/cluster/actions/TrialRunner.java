@@ -1,6 +1,8 @@
 package dev.shardwright.cluster.actions;
 
 import static dev.shardwright.kubernetes.pods.UserContainers.each;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
@@ -34,6 +36,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -47,9 +50,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -246,10 +246,13 @@ final class TrialRunner {
         List<Pod> pods = pods(pool);
         PodSpec after = revisions.apply(pool).template().getSpec();
         List<Replacement> replacements = new ArrayList<>();
-        for (List<Pod> alike : pods.stream().collect(groupingBy(Observation::revisionOf, TreeMap::new, toList())).values()) {
+        for (List<Pod> alike : pods.stream()
+                .collect(groupingBy(Observation::revisionOf, TreeMap::new, toList()))
+                .values()) {
             int added = replacements.isEmpty() ? pool.replicas() - pods.size() : 0;
             api.read(alike.getFirst())
-                    .ifPresent(pod -> replacements.add(new Replacement(alike.size(), pod.getSpec(), alike.size() + added, after)));
+                    .ifPresent(pod -> replacements.add(
+                            new Replacement(alike.size(), pod.getSpec(), alike.size() + added, after)));
         }
         return replacements;
     }

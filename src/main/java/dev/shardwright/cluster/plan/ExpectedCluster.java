@@ -117,10 +117,13 @@ final class ExpectedCluster {
     /** The health is read before the shards, so it can still be red when all primary shards have started. */
     private ClusterHealth health() {
         ClusterHealth read = facts.health();
-        if (read.status() != ClusterHealth.Status.RED || !shards.details().table().lostPrimaries().isEmpty()) {
+        if (read.status() != ClusterHealth.Status.RED
+                || !shards.details().table().lostPrimaries().isEmpty()) {
             return read;
         }
-        return ClusterHealthBuilder.builder(read).status(ClusterHealth.Status.YELLOW).build();
+        return ClusterHealthBuilder.builder(read)
+                .status(ClusterHealth.Status.YELLOW)
+                .build();
     }
 
     /** Restarts or removes a node, as its intent says. */

@@ -4,7 +4,6 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Create;
 import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 
 import dev.shardwright.api.ElasticClusterSpec;
-
 import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
@@ -29,7 +28,9 @@ final class NodeMessages {
     /** What the node itself waits for, or why it fails. */
     static String of(NodeView node, PlanContext s) {
         if (node.is(Create)) {
-            return refusal(node, s).map(f -> Advice.after(WaitingCause.ofCreation(f.message()))).orElse("");
+            return refusal(node, s)
+                    .map(f -> Advice.after(WaitingCause.ofCreation(f.message())))
+                    .orElse("");
         }
         if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
             return "stopped: spec.hibernate is true, and its volume is kept";
