@@ -241,7 +241,7 @@ class TakeoverApiServerTest {
         kubernetes.write(Data.newSecret(credentials, Map.of()));
         kubernetes.write(Data.newSecret(used, eck.api.require(Kind.SECRET, used).labels()));
 
-        for (World world : List.of(chart, eck)) {
+        for (World world : List.of(FinishTest.takenOver(Fixture.ELASTIC_CHART), eck)) {
             ObjectNode cluster = world.api.all(Kind.CLUSTER).getFirst().json().deepCopy();
             cluster.remove("status");
             cluster.withObject("/metadata").retain("name");
