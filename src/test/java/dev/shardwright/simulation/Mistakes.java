@@ -2,6 +2,7 @@ package dev.shardwright.simulation;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -48,7 +49,11 @@ final class Mistakes {
         ElasticClusterSpec next =
                 ElasticClusterSpecBuilder.builder(story.spec()).config(config).build();
         for (int i = 0; i < changes; i++) {
-            next = story.random.pick(IncidentStory.CHANGES).of(next, story.random);
+            ElasticClusterSpec changed = story.random.pick(IncidentStory.CHANGES).of(next, story.random);
+            // The API server refuses two pools with one name.
+            if (changed.nodePools().stream().map(NodePool::name).distinct().count() == changed.nodePools().size()) {
+                next = changed;
+            }
         }
         story.world.trace().log("user", "applies ", config, " and ", next.nodePools());
         story.world.edit(next);

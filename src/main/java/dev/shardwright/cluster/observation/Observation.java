@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param statefulSets the StatefulSets that this resource owns
  * @param pods the pods of these StatefulSets, and pods whose StatefulSet was deleted without them
- * @param trialPods the trial pods with the label of this cluster, unless another resource owns them
+ * @param trialPods the trial pods of this resource, and those of an earlier one with its name
  * @param claims the volume claims with the name of this cluster, whoever created them
  * @param terminatingClaims volume claims that are being deleted, or that will be deleted with an earlier resource of this name
  * @param configMaps the ConfigMaps that this resource owns

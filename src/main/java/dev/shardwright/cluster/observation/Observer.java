@@ -45,9 +45,7 @@ public final class Observer {
                 statefulSets.stream().map(s -> s.getMetadata().getUid()).collect(Collectors.toSet());
         List<Pod> labelled = children.list(Pod.class, cluster);
         List<Pod> trialPods = labelled.stream()
-                .filter(TrialPod::is)
-                .filter(p -> Ownership.by(cluster, p)
-                        || p.getMetadata().getOwnerReferences().isEmpty())
+                .filter(p -> TrialPod.isOf(cluster, p))
                 .toList();
         List<Pod> pods = labelled.stream()
                 .filter(p -> p.getMetadata().getOwnerReferences().stream().anyMatch(o -> sets.contains(o.getUid()))

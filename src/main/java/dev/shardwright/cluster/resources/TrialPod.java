@@ -76,6 +76,16 @@ public final class TrialPod {
         return Labels.label(pod, Labels.TRIAL_OF).isPresent();
     }
 
+    /** Whether it is a trial pod of this resource, or one that an earlier resource of this name has left. */
+    public static boolean isOf(ElasticCluster cluster, Pod pod) {
+        return Labels.label(pod, Labels.TRIAL_OF)
+                        .filter(cluster.getMetadata().getName()::equals)
+                        .isPresent()
+                && (pod.getMetadata().getOwnerReferences().isEmpty()
+                        || Ownership.by(cluster, pod)
+                        || Ownership.byEarlier(cluster, pod));
+    }
+
     /** @param node the {@link NodePod} of the pool */
     public static Pod of(ElasticCluster cluster, NodePool pool, Pod node, Circumstances circumstances) {
         Pod trial = new PodBuilder(node).build();
