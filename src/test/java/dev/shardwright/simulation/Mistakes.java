@@ -49,9 +49,11 @@ final class Mistakes {
         ElasticClusterSpec next =
                 ElasticClusterSpecBuilder.builder(story.spec()).config(config).build();
         for (int i = 0; i < changes; i++) {
-            ElasticClusterSpec changed = story.random.pick(IncidentStory.CHANGES).of(next, story.random);
+            ElasticClusterSpec changed =
+                    story.random.pick(IncidentStory.CHANGES).of(next, story.random);
             // The API server refuses two pools with one name.
-            if (changed.nodePools().stream().map(NodePool::name).distinct().count() == changed.nodePools().size()) {
+            if (changed.nodePools().stream().map(NodePool::name).distinct().count()
+                    == changed.nodePools().size()) {
                 next = changed;
             }
         }

@@ -148,7 +148,9 @@ final class TrialRunner {
             return Optional.empty();
         } catch (KubernetesClientException e) {
             if (ApiErrors.isConflict(e)
-                    && api.read(trial).filter(pod -> !TrialPod.isOf(cluster, pod)).isPresent()) {
+                    && api.read(trial)
+                            .filter(pod -> !TrialPod.isOf(cluster, pod))
+                            .isPresent()) {
                 return Optional.of(
                         "another pod has the name " + trial.getMetadata().getName());
             }

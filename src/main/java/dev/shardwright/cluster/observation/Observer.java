@@ -44,9 +44,8 @@ public final class Observer {
         Set<String> sets =
                 statefulSets.stream().map(s -> s.getMetadata().getUid()).collect(Collectors.toSet());
         List<Pod> labelled = children.list(Pod.class, cluster);
-        List<Pod> trialPods = labelled.stream()
-                .filter(p -> TrialPod.isOf(cluster, p))
-                .toList();
+        List<Pod> trialPods =
+                labelled.stream().filter(p -> TrialPod.isOf(cluster, p)).toList();
         List<Pod> pods = labelled.stream()
                 .filter(p -> p.getMetadata().getOwnerReferences().stream().anyMatch(o -> sets.contains(o.getUid()))
                         || isOrphaned(cluster, p))
