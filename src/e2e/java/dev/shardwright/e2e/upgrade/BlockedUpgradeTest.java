@@ -5,6 +5,7 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.TrialStatus;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
@@ -50,6 +51,9 @@ class BlockedUpgradeTest {
                     .isPresent());
 
             cluster.namespace().apply(NEW);
+            Waiting.until("the trial to pass", EVERY_NODE, cluster::progress, () -> cluster.status().stream()
+                    .flatMap(status -> status.trials().stream())
+                    .anyMatch(trial -> trial.state() == TrialStatus.State.Passed));
             NodePlanStatus blocked = cluster.awaitPlan("blocked by " + RULE, SOON, p -> RULE.equals(p.blockedBy()));
             assertThat(blocked.intent()).isEqualTo(NodePlanStatus.Intent.Restart);
             assertThat(blocked.message()).contains(INDEX);

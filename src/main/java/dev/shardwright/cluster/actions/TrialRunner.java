@@ -96,7 +96,8 @@ final class TrialRunner {
             trials.obsolete().forEach(this::delete);
             return List.of();
         } catch (KubernetesClientException e) {
-            return List.of(ApiErrors.failure("the trial", e));
+            // Kubernetes updates the status of a StatefulSet that has just got its template, which causes a reconcile.
+            return ApiErrors.isConflict(e) ? List.of() : List.of(ApiErrors.failure("the trial", e));
         }
     }
 
