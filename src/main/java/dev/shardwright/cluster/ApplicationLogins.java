@@ -1,9 +1,9 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.security.Login;
 import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
+import dev.shardwright.cluster.security.RealmLogin;
 import dev.shardwright.cluster.users.Accounts;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,7 +20,7 @@ final class ApplicationLogins {
         if (accounts.isEmpty()) {
             return others;
         }
-        List<Login> logins = new ArrayList<>(others.logins());
+        List<RealmLogin> logins = new ArrayList<>(others.logins());
         logins.addAll(accounts.get().logins(cluster));
         Set<OperatorRole> roles = EnumSet.of(OperatorRole.API_KEYS);
         roles.addAll(others.operatorRoles());

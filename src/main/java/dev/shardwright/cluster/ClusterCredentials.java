@@ -9,9 +9,9 @@ import dev.shardwright.cluster.observation.UserSecrets;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.KibanaLogins;
-import dev.shardwright.cluster.security.Login;
 import dev.shardwright.cluster.security.OperatorRole;
 import dev.shardwright.cluster.security.RealmAdditions;
+import dev.shardwright.cluster.security.RealmLogin;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.users.Accounts;
@@ -88,8 +88,8 @@ record ClusterCredentials(
     }
 
     /** The users that resources of other kinds have in the file realm. */
-    private List<Login> logins(ElasticCluster cluster, Function<String, Optional<Secret>> secrets) {
-        List<Login> logins = new ArrayList<>();
+    private List<RealmLogin> logins(ElasticCluster cluster, Function<String, Optional<Secret>> secrets) {
+        List<RealmLogin> logins = new ArrayList<>();
         references.kibanas(cluster).forEach(kibana -> logins.addAll(KibanaLogins.of(kibana, secrets)));
         return logins;
     }

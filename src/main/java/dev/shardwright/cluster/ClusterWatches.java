@@ -9,10 +9,9 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch;
-import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.SecureSettingsReload;
-import dev.shardwright.cluster.plan.UpgradeRule;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.HttpSecret;
 import dev.shardwright.cluster.security.RoleChecks;
@@ -240,7 +239,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
 
     /** Only the stored content is used, because a pod that starts now has the same. */
     private void loadSecureSettings(SecureSettingsLoader to, ElasticCluster cluster, ReconcileResult result) {
-        List<Pod> waiting = SecureSettingsReload.waiting(result.seen(), result.plan());
+        List<Pod> waiting = result.plan().podsToReload(result.seen());
         Optional<Secret> settings = children.own(
                 Secret.class,
                 cluster,

@@ -24,7 +24,7 @@ import dev.shardwright.cluster.observation.VolumeHostWatch;
 import dev.shardwright.cluster.observation.WatchedExternalState;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;

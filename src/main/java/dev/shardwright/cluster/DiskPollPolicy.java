@@ -5,7 +5,7 @@ import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
-import dev.shardwright.cluster.plan.UsableFacts;
+import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.cluster.Awareness;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;

@@ -4,7 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.QuantityNotation;
+import dev.shardwright.cluster.plan.spec.QuantityNotation;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Optional;

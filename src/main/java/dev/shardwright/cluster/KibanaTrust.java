@@ -6,7 +6,7 @@ import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaStatus;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;

@@ -2,9 +2,8 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.SecureSettingsReload;
-import dev.shardwright.cluster.plan.VolumeResize;
+import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import java.time.Duration;
@@ -54,7 +53,7 @@ final class RequeuePolicy {
             pauses.add(AFTER_OWN_WRITE);
         }
         if (report.isShortOutage()) {
-            pauses.add(Planner.GRACE_PERIOD);
+            pauses.add(UsableFacts.SHORT_OUTAGE);
         }
         if (isChanging(report)) {
             pauses.add(CHANGING);
@@ -80,7 +79,7 @@ final class RequeuePolicy {
                 || report.credentials().rotating()
                 || report.plan().problems().stream().anyMatch(p -> p.reason() == ConditionReason.KibanaRestarting)
                 || report.plan().bootstrap().isBeingRecorded()
-                || !SecureSettingsReload.waiting(report.seen(), report.plan()).isEmpty()
+                || !report.plan().podsToReload(report.seen()).isEmpty()
                 || isJoining(report);
     }
 

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.security.RoleChecks.Definition;
 import dev.shardwright.cluster.security.RoleChecks.Role;

@@ -2,9 +2,9 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class UnreadyWatch {
     /** The times by node. */
     Map<String, Instant> of(Observation seen, Plan plan, Instant now) {
         Map<String, Instant> before = last;
-        boolean shortOutage = seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD);
+        boolean shortOutage = seen.elasticsearch().isShortOutage(now, UsableFacts.SHORT_OUTAGE);
         Map<String, Instant> since = new HashMap<>();
         for (NodePlan node : plan.nodes()) {
             boolean asBefore =

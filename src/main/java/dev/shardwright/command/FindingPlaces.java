@@ -1,8 +1,8 @@
 package dev.shardwright.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReportBuilder;
@@ -33,9 +33,9 @@ final class FindingPlaces {
                 .build();
     }
 
-    private List<Finding> located(List<Finding> findings, Manifest manifest) {
+    private List<PreviewFinding> located(List<PreviewFinding> findings, Manifest manifest) {
         return findings.stream()
-                .map(found -> new Finding(found.reason(), found.message(), place(found.message(), manifest.json())))
+                .map(found -> new PreviewFinding(found.reason(), found.message(), place(found.message(), manifest.json())))
                 .toList();
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.convert.InvalidManifestException;
 import dev.shardwright.convert.text.Documents;
-import dev.shardwright.convert.text.Place;
 import dev.shardwright.convert.text.SyntaxException;
+import dev.shardwright.convert.text.TextPosition;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +65,7 @@ final class ManifestFiles {
     /** The file and the line of the value with this name or index, as in {@code search.yaml:12}. */
     Optional<String> placeOf(JsonNode parent, String key) {
         for (Parsed parsed : files) {
-            Optional<Place> place = parsed.documents().placeOf(parent, key);
+            Optional<TextPosition> place = parsed.documents().placeOf(parent, key);
             if (place.isPresent()) {
                 return Optional.of(parsed.file().name() + ":" + place.get().line());
             }
@@ -81,7 +81,7 @@ final class ManifestFiles {
     InvalidInputException located(InvalidManifestException problem) {
         for (InvalidManifestException.Step step : problem.steps()) {
             for (Parsed parsed : files) {
-                Optional<Place> place = parsed.documents().placeOf(step.parent(), step.key());
+                Optional<TextPosition> place = parsed.documents().placeOf(step.parent(), step.key());
                 if (place.isPresent()) {
                     return at(parsed.file(), place.get(), problem.getMessage());
                 }
@@ -139,19 +139,19 @@ final class ManifestFiles {
             if (template.find()) {
                 return at(
                         file,
-                        new Place(i + 1, template.end() - 1),
+                        new TextPosition(i + 1, template.end() - 1),
                         "this is a template, not a manifest: " + render(command));
             }
             Matcher start = UP_TO_VALUE.matcher(lines.get(i));
             Optional<String> invisible = start.lookingAt() ? InvisibleCharacter.in(start.group()) : Optional.empty();
             if (invisible.isPresent()) {
-                return at(file, new Place(i + 1, start.end()), invisible.get());
+                return at(file, new TextPosition(i + 1, start.end()), invisible.get());
             }
         }
         return at(file, error.place(), error.getMessage());
     }
 
-    private static InvalidInputException at(TextFile file, Place place, String what) {
+    private static InvalidInputException at(TextFile file, TextPosition place, String what) {
         String shown = what.length() <= LONGEST_PROBLEM ? what : what.substring(0, LONGEST_PROBLEM) + "...";
         return new InvalidInputException(file.name() + ": " + place + ": " + shown);
     }

@@ -1,7 +1,7 @@
 package dev.shardwright.command;
 
 import dev.shardwright.capacity.InvalidInputException;
-import dev.shardwright.convert.text.Place;
+import dev.shardwright.convert.text.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -59,8 +59,8 @@ record TextFile(String name, String text) {
                 + (cause instanceof AccessDeniedException ? "permission denied" : cause.getMessage()));
     }
 
-    private static Place place(String text, int index) {
+    private static TextPosition place(String text, int index) {
         List<String> lines = text.substring(0, index).concat(".").lines().toList();
-        return new Place(lines.size(), lines.getLast().length());
+        return new TextPosition(lines.size(), lines.getLast().length());
     }
 }

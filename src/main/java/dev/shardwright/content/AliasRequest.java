@@ -27,8 +27,8 @@ record AliasRequest(String alias, List<Change> changes) {
                 .toList();
     }
 
-    Finding waitsFor(ObjectId target, String condition) {
-        return new Finding(
+    ObjectFinding waitsFor(ObjectId target, String condition) {
+        return new ObjectFinding(
                 target,
                 ContentReason.DependencyNotApplied,
                 "the alias %s moves when the index %s %s".formatted(alias, target.name(), condition));

@@ -92,7 +92,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
         ContentWriter writer = new ContentWriter(cluster);
         writer.apply(plan, () -> false);
-        List<Finding> left = plan.withFailures(writer.failures()).problems();
+        List<ObjectFinding> left = plan.withFailures(writer.failures()).problems();
         if (!left.isEmpty() && isWithin(SHORT)) {
             run.repeatAfter(RETRY);
             return;

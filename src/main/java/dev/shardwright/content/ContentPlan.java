@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param changes in their order
  * @param record what the record must have before the changes are made
  */
-record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> warnings, ContentRecord record) {
+record ContentPlan(List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings, ContentRecord record) {
 
     static ContentPlan of(
             Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Written written) {
@@ -43,8 +43,8 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
     }
 
     /** The same after an attempt: the changes that have failed are problems. */
-    ContentPlan withFailures(Map<ObjectId, Finding> failures) {
-        List<Finding> failed = changes.stream()
+    ContentPlan withFailures(Map<ObjectId, ObjectFinding> failures) {
+        List<ObjectFinding> failed = changes.stream()
                 .flatMap(change -> Stream.ofNullable(failures.get(change.id())))
                 .distinct()
                 .toList();
@@ -53,7 +53,7 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
                         .filter(change -> !failures.containsKey(change.id()))
                         .toList(),
                 Stream.concat(problems.stream(), failed.stream())
-                        .sorted(Comparator.comparing(Finding::id))
+                        .sorted(Comparator.comparing(ObjectFinding::id))
                         .toList(),
                 warnings,
                 record);
@@ -61,7 +61,7 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
 
     /** The same without the objects that another resource manages by these newer records. */
     ContentPlan withoutRivalled(OwnerRule owners) {
-        Map<ObjectId, Finding> taken = new TreeMap<>();
+        Map<ObjectId, ObjectFinding> taken = new TreeMap<>();
         record.ids().forEach(id -> owners.takenByRival(id).ifPresent(problem -> taken.put(id, problem)));
         ContentPlan rest = withFailures(taken);
         return new ContentPlan(rest.changes, rest.problems, warnings, record.without(taken::containsKey));
@@ -82,13 +82,13 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
             Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Written written) {
 
         Decision declared(ObjectId id, JsonNode body) {
-            Optional<Finding> taken = owners.takenByRival(id);
+            Optional<ObjectFinding> taken = owners.takenByRival(id);
             if (taken.isPresent()) {
                 return Decision.refuse(taken.get());
             }
             String unavailable = observed.unavailable().get(id.section());
             if (unavailable != null) {
-                return unknown(id).withProblem(new Finding(id, ContentReason.ObjectRefused, unavailable));
+                return unknown(id).withProblem(new ObjectFinding(id, ContentReason.ObjectRefused, unavailable));
             }
             return switch (id.section()) {
                 case Settings -> new SettingRule(owners, observed, written.objects()).declared(id, body);
@@ -108,7 +108,7 @@ record ContentPlan(List<Change> changes, List<Finding> problems, List<Finding> w
             if (unavailable != null) {
                 return observed.objects().containsKey(id.section())
                         ? unknown(id)
-                        : unknown(id).withProblem(new Finding(id, ContentReason.ObjectRefused, unavailable));
+                        : unknown(id).withProblem(new ObjectFinding(id, ContentReason.ObjectRefused, unavailable));
             }
             Entry entry = owners.own().entry(id).orElseThrow();
             return id.section() == Section.Settings

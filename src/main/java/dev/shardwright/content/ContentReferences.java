@@ -14,7 +14,7 @@ interface ContentReferences {
     boolean isClusterGone(ClusterContent content);
 
     /** Distinguishes this Kubernetes cluster from others. It can change, but seldom. */
-    String kubernetes();
+    String kubernetesClusterId();
 
     /** Whether another ClusterContent of this name exists in the same namespace, for the same cluster. */
     boolean hasSibling(ClusterContent content, String name);

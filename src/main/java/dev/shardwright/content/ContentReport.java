@@ -77,7 +77,7 @@ record ContentReport(ClusterContent resource, Instant now) {
         }
         String warnings = plan.warnings().isEmpty()
                 ? ""
-                : ". See status.warnings for " + names(plan.warnings().stream().map(Finding::id));
+                : ". See status.warnings for " + names(plan.warnings().stream().map(ObjectFinding::id));
         return with(
                 recorded(declared, plan),
                 "True",
@@ -87,10 +87,10 @@ record ContentReport(ClusterContent resource, Instant now) {
 
     private ClusterContentStatus stalled(ClusterContentStatusBuilder status, ContentPlan plan) {
         ContentFinding first = finding(plan.problems().getFirst());
-        List<Finding> others = plan.problems().subList(1, plan.problems().size());
+        List<ObjectFinding> others = plan.problems().subList(1, plan.problems().size());
         String more = others.isEmpty()
                 ? ""
-                : ". See status.problems for " + names(others.stream().map(Finding::id));
+                : ". See status.problems for " + names(others.stream().map(ObjectFinding::id));
         return with(
                 status, "False", plan.problems().getFirst().reason(), first.object() + ": " + first.message() + more);
     }
@@ -121,7 +121,7 @@ record ContentReport(ClusterContent resource, Instant now) {
     private ClusterContentStatusBuilder listed(Declared declared, ContentPlan plan) {
         long open = Stream.concat(
                         plan.changes().stream().map(Change::id),
-                        plan.problems().stream().map(Finding::id))
+                        plan.problems().stream().map(ObjectFinding::id))
                 .filter(declared::has)
                 .distinct()
                 .count();
@@ -142,7 +142,7 @@ record ContentReport(ClusterContent resource, Instant now) {
                         .toList());
     }
 
-    private static ContentFinding finding(Finding finding) {
+    private static ContentFinding finding(ObjectFinding finding) {
         return new ContentFinding(
                 name(finding.id()), finding.reason().name(), ShortText.of(finding.message(), LONGEST_MESSAGE));
     }

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 final class ContentWriter {
     private final TargetCluster cluster;
     private final List<Change> made = new ArrayList<>();
-    private final Map<ObjectId, Finding> failures = new TreeMap<>();
+    private final Map<ObjectId, ObjectFinding> failures = new TreeMap<>();
     private final Set<Part> parts = new HashSet<>();
     private final Set<Part> equivalent = new HashSet<>();
 
@@ -45,7 +45,7 @@ final class ContentWriter {
     }
 
     /** The first failure of each object. */
-    Map<ObjectId, Finding> failures() {
+    Map<ObjectId, ObjectFinding> failures() {
         return failures;
     }
 
@@ -69,7 +69,7 @@ final class ContentWriter {
      * @param mayChangeIndices asked directly before the first change of an index
      */
     void apply(ContentPlan plan, BooleanSupplier mayChangeIndices) {
-        Set<ObjectId> unusable = plan.problems().stream().map(Finding::id).collect(Collectors.toSet());
+        Set<ObjectId> unusable = plan.problems().stream().map(ObjectFinding::id).collect(Collectors.toSet());
         List<Change> settings = plan.changes().stream()
                 .filter(change -> change.write() instanceof Change.SetSetting)
                 .toList();
@@ -119,7 +119,7 @@ final class ContentWriter {
     /** All changes of one alias are one request, so that it has a write index at each moment. */
     private void changeAlias(String alias, List<Change> changes, Set<ObjectId> unusable, List<Change> failed) {
         AliasRequest request = new AliasRequest(alias, changes);
-        Optional<Finding> problem = Optional.empty();
+        Optional<ObjectFinding> problem = Optional.empty();
         for (ObjectId target : request.targets()) {
             if (unusable.contains(target) || failures.containsKey(target)) {
                 problem = Optional.of(request.waitsFor(target, "has no other problem"));
@@ -146,18 +146,18 @@ final class ContentWriter {
         for (Change change : request.changes()) {
             failures.putIfAbsent(
                     change.id(),
-                    new Finding(
+                    new ObjectFinding(
                             change.id(), problem.get().reason(), problem.get().message()));
         }
         failed.addAll(request.changes());
     }
 
-    private Optional<Finding> missingTemplate(Change change, Set<ObjectId> unusable) {
+    private Optional<ObjectFinding> missingTemplate(Change change, Set<ObjectId> unusable) {
         Set<ObjectId> needs = change.write() instanceof Change.CreateIndex create ? create.needs() : Set.of();
         return needs.stream()
                 .filter(template -> unusable.contains(template) || failures.containsKey(template))
                 .findFirst()
-                .map(template -> new Finding(
+                .map(template -> new ObjectFinding(
                         change.id(),
                         ContentReason.DependencyNotApplied,
                         "it is created when " + template

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param entry its entry in the record; empty if the resource does not manage it
  */
-record Decision(Optional<Entry> entry, List<Change> changes, List<Finding> problems, List<Finding> warnings) {
+record Decision(Optional<Entry> entry, List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings) {
     /** The resource no longer manages the object. */
     static final Decision FORGET = unchanged(Optional.empty());
 
@@ -23,11 +23,11 @@ record Decision(Optional<Entry> entry, List<Change> changes, List<Finding> probl
     }
 
     /** The object is not ours, and is not written. */
-    static Decision refuse(Finding problem) {
+    static Decision refuse(ObjectFinding problem) {
         return FORGET.withProblem(problem);
     }
 
-    Decision withProblem(Finding problem) {
+    Decision withProblem(ObjectFinding problem) {
         return new Decision(
                 entry,
                 changes,
@@ -35,7 +35,7 @@ record Decision(Optional<Entry> entry, List<Change> changes, List<Finding> probl
                 warnings);
     }
 
-    Decision withWarning(Finding warning) {
+    Decision withWarning(ObjectFinding warning) {
         return new Decision(
                 entry,
                 changes,

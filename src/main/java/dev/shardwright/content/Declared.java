@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * @param bodies those that are valid. The body of a setting is its value
  * @param invalid the others
  */
-record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, Finding> invalid) {
+record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> invalid) {
     static final Declared NOTHING = new Declared(Map.of(), Map.of());
 
     private static final int MOST_BYTES = 1 << 20;
 
     static Declared of(ClusterContentSpec spec) {
         Map<ObjectId, JsonNode> bodies = new TreeMap<>();
-        Map<ObjectId, Finding> invalid = new TreeMap<>();
+        Map<ObjectId, ObjectFinding> invalid = new TreeMap<>();
         for (Section section : Section.values()) {
             JsonNode all = Bodies.of(section.in(spec));
             for (Map.Entry<String, JsonNode> object :
@@ -33,7 +33,7 @@ record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, Finding> invalid) 
                 if (bodies.put(id, body) != null) {
                     invalid.put(
                             id,
-                            new Finding(
+                            new ObjectFinding(
                                     id,
                                     ContentReason.InvalidSpec,
                                     "it is declared twice, flat and nested: remove one"));

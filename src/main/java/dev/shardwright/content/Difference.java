@@ -16,8 +16,8 @@ record Difference(String place, JsonNode declared, JsonNode stored, boolean mayB
     private static final int LONGEST_VALUE = 150;
 
     /** The problem if Elasticsearch has accepted the declared value. */
-    Finding notApplied(ObjectId id) {
-        return new Finding(
+    ObjectFinding notApplied(ObjectId id) {
+        return new ObjectFinding(
                 id,
                 ContentReason.NotInEffect,
                 "Elasticsearch has accepted %s for %s, and shows %s: declare that, or remove it from the spec"

@@ -26,8 +26,8 @@ final class IndexChanges {
     private final boolean hasUnknownPast;
     private final Written written;
     private final List<Change.Write> writes = new ArrayList<>();
-    private final List<Finding> problems = new ArrayList<>();
-    private final List<Finding> warnings = new ArrayList<>();
+    private final List<ObjectFinding> problems = new ArrayList<>();
+    private final List<ObjectFinding> warnings = new ArrayList<>();
     private final Set<String> seen = new TreeSet<>();
     private final Set<String> sent = new TreeSet<>();
 
@@ -114,7 +114,7 @@ final class IndexChanges {
     }
 
     void problem(ContentReason reason, String message) {
-        problems.add(new Finding(id, reason, message));
+        problems.add(new ObjectFinding(id, reason, message));
     }
 
     void needsNewIndex(String why) {
@@ -122,7 +122,7 @@ final class IndexChanges {
     }
 
     void warn(ContentReason reason, String message) {
-        warnings.add(new Finding(id, reason, message));
+        warnings.add(new ObjectFinding(id, reason, message));
     }
 
     void leaveAlone(String why) {

@@ -61,7 +61,7 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
         }
         Optional<String> mark = OwnerMark.of(index);
         boolean isOurs = owners.isOwner(mark) || known.isApplied();
-        Optional<Finding> refusal = isOurs ? Optional.empty() : owners.refusal(id, mark);
+        Optional<ObjectFinding> refusal = isOurs ? Optional.empty() : owners.refusal(id, mark);
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
         }
@@ -83,7 +83,7 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
 
     private static Decision outOfReach(ObjectId id, Entry before, ContentReason reason, String why) {
         return Decision.unchanged(Optional.of(before.noting(List.of(OUT_OF_REACH))))
-                .withWarning(new Finding(id, reason, why));
+                .withWarning(new ObjectFinding(id, reason, why));
     }
 
     /** A new tombstone shows that the index was created and deleted before the record could say that it exists. */
@@ -106,7 +106,7 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
         if (rolledOver.isPresent()) {
             String note = ROLLED_OVER + Bodies.digest(body) + " " + rolledOver.get();
             return Decision.unchanged(Optional.of(intent.noting(List.of(note))))
-                    .withWarning(new Finding(id, ContentReason.IndexGone, rolledOver.get()));
+                    .withWarning(new ObjectFinding(id, ContentReason.IndexGone, rolledOver.get()));
         }
         String refused = REFUSED + Bodies.digest(body);
         if (written.failed().contains(id) || known.seen().contains(refused)) {

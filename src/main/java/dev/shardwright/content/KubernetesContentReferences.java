@@ -61,7 +61,7 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
 
     /** Kubernetes has no identity that every user may read. The authority of its API server is the nearest to one. */
     @Override
-    public String kubernetes() {
+    public String kubernetesClusterId() {
         Config config = client.getConfiguration();
         try {
             String authority = config.getCaCertFile() == null

@@ -19,7 +19,7 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         Optional<JsonNode> stored = observed.find(id);
         Optional<String> mark = stored.flatMap(object -> OwnerMark.of(id.section(), object));
         boolean isForeign = stored.isPresent() && !owners.owns(id, mark);
-        Optional<Finding> refusal = reservedRole(id, stored)
+        Optional<ObjectFinding> refusal = reservedRole(id, stored)
                 .or(() -> stored.filter(object -> mark.isEmpty()).flatMap(object -> builtIn(id, body, object)))
                 .or(() -> isForeign ? owners.refusal(id, mark) : Optional.empty());
         if (refusal.isPresent()) {
@@ -60,31 +60,31 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
     }
 
     /** Elasticsearch stores a role whose name is also in a file, and never uses it. */
-    private Optional<Finding> reservedRole(ObjectId id, Optional<JsonNode> stored) {
+    private Optional<ObjectFinding> reservedRole(ObjectId id, Optional<JsonNode> stored) {
         if (id.section() != Section.Roles) {
             return Optional.empty();
         }
         if (observed.fileRoles().contains(id.name())) {
-            return Optional.of(new Finding(
+            return Optional.of(new ObjectFinding(
                     id,
                     ContentReason.Shadowed,
                     "spec.auth.roles of the ElasticCluster has a role of this name, and Elasticsearch uses only that"
                             + " one: remove one of the two"));
         }
         return stored.filter(role -> role.at("/metadata/_reserved").asBoolean())
-                .map(role -> new Finding(
+                .map(role -> new ObjectFinding(
                         id, ContentReason.Reserved, "this role is built into Elasticsearch: choose another name"));
     }
 
     /** Elasticsearch writes its own templates and pipelines again if their version is missing or lower. Policies stay. */
-    private static Optional<Finding> builtIn(ObjectId id, JsonNode body, JsonNode stored) {
+    private static Optional<ObjectFinding> builtIn(ObjectId id, JsonNode body, JsonNode stored) {
         JsonNode version = stored.path("version");
         boolean isWrittenAgain = id.section() != Section.Policies
                 && stored.at("/_meta/managed").asBoolean()
                 && version.isIntegralNumber()
                 && body.path("version").asLong(-1) < version.asLong();
         return isWrittenAgain
-                ? Optional.of(new Finding(
+                ? Optional.of(new ObjectFinding(
                         id,
                         ContentReason.NameTaken,
                         "it is built into Elasticsearch, which would write it again: choose another name. To replace it"
@@ -93,10 +93,10 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                 : Optional.empty();
     }
 
-    private static Optional<Finding> deletionWarning(ObjectId id, JsonNode body) {
+    private static Optional<ObjectFinding> deletionWarning(ObjectId id, JsonNode body) {
         JsonNode actions = body.at("/phases/delete/actions");
         return id.section() == Section.Policies && actions.has("delete") && !actions.has("wait_for_snapshot")
-                ? Optional.of(new Finding(
+                ? Optional.of(new ObjectFinding(
                         id,
                         ContentReason.DeletesIndices,
                         "its delete phase deletes indices, also if no snapshot has their documents. An IndexLifecycle"

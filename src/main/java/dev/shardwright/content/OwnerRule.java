@@ -26,13 +26,13 @@ record OwnerRule(ContentRecord own, List<ContentRecord> others, Existing existin
     }
 
     /** Two records have an object only if both resources have started at the same time. Both then choose the same one. */
-    Optional<Finding> takenByRival(ObjectId id) {
+    Optional<ObjectFinding> takenByRival(ObjectId id) {
         boolean claims = !own.released() && own.entry(id).isPresent();
         return others.stream()
                 .filter(other -> other.entry(id).isPresent())
                 .min(OLDEST_FIRST)
                 .filter(rival -> !claims || OLDEST_FIRST.compare(rival, own) < 0)
-                .map(rival -> new Finding(
+                .map(rival -> new ObjectFinding(
                         id,
                         ContentReason.NameTaken,
                         "ClusterContent %s manages it: remove it from one of the two. If that resource no longer exists, delete the component template %s"
@@ -47,12 +47,12 @@ record OwnerRule(ContentRecord own, List<ContentRecord> others, Existing existin
     }
 
     /** Why an object that exists and is not ours cannot be adopted; empty if it can. */
-    Optional<Finding> refusal(ObjectId id, Optional<String> mark) {
+    Optional<ObjectFinding> refusal(ObjectId id, Optional<String> mark) {
         String origin = mark.map(other -> "ClusterContent " + PlainText.of(other) + " has created it")
                 .orElse("it exists and was not created by this resource");
         return existing == Existing.Adopt
                 ? Optional.empty()
-                : Optional.of(new Finding(
+                : Optional.of(new ObjectFinding(
                         id,
                         ContentReason.NameTaken,
                         origin + ": remove or rename it here, or set existing: Adopt to overwrite it"));

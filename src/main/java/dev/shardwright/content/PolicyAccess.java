@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param declared the spec with these marks. A policy that its writer could not run is not valid in it
  */
-record PolicyAccess(Declared declared, List<Finding> warnings) {
+record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
     private static final String MARK = "shardwright_privileges_checked";
     private static final String ALL = "*";
     private static final String POLICY = "index.lifecycle.name";
@@ -33,8 +33,8 @@ record PolicyAccess(Declared declared, List<Finding> warnings) {
     /** @param isExternal false for an ElasticCluster, whose roles the operator defines for good */
     static PolicyAccess of(Declared spec, boolean isExternal, TargetCluster cluster) {
         Map<ObjectId, JsonNode> bodies = new TreeMap<>(spec.bodies());
-        Map<ObjectId, Finding> invalid = new TreeMap<>(spec.invalid());
-        List<Finding> warnings = new ArrayList<>();
+        Map<ObjectId, ObjectFinding> invalid = new TreeMap<>(spec.invalid());
+        List<ObjectFinding> warnings = new ArrayList<>();
         Set<String> policies = spec.in(Section.Policies).keySet();
         if (!isExternal || policies.isEmpty()) {
             policies.forEach(name -> mark(bodies, name, BooleanNode.TRUE));
@@ -65,7 +65,7 @@ record PolicyAccess(Declared declared, List<Finding> warnings) {
 
     /** The same plan with the warnings about policies. */
     ContentPlan warn(ContentPlan plan) {
-        List<Finding> all =
+        List<ObjectFinding> all =
                 Stream.concat(warnings.stream(), plan.warnings().stream()).toList();
         return new ContentPlan(plan.changes(), plan.problems(), all, plan.record());
     }
@@ -106,16 +106,16 @@ record PolicyAccess(Declared declared, List<Finding> warnings) {
                 .map(JsonNode::asText);
     }
 
-    private static Finding missing(ObjectId id, List<String> indices) {
-        return new Finding(
+    private static ObjectFinding missing(ObjectId id, List<String> indices) {
+        return new ObjectFinding(
                 id,
                 ContentReason.PrivilegeMissing,
                 "ILM would run it as the user of spec.external: give that user the index privilege manage for "
                         + ShortList.of(indices));
     }
 
-    private static Finding limited(ObjectId id) {
-        return new Finding(
+    private static ObjectFinding limited(ObjectId id) {
+        return new ObjectFinding(
                 id,
                 ContentReason.PolicyLimited,
                 "ILM runs it as the user of spec.external, who cannot manage all indices: make sure that this user has"

@@ -31,7 +31,7 @@ final class RecordStore {
         ObjectMeta resource = content.getMetadata();
         String owner = resource.getNamespace() + "/" + resource.getName();
         Origin origin = new Origin(
-                references.kubernetes(), resource.getUid(), content.getSpec().external() != null);
+                references.kubernetesClusterId(), resource.getUid(), content.getSpec().external() != null);
         List<ContentRecord> all = ContentRecord.in(cluster.require(DataApi::marks));
         Optional<String> uuid = clusterUuid(all, content.getStatus());
         Optional<ContentRecord> found =

@@ -14,12 +14,12 @@ final class RefusalRule {
 
     private RefusalRule() {}
 
-    static Finding problem(Change change, String answer) {
+    static ObjectFinding problem(Change change, String answer) {
         boolean isOfIndex =
                 change.write() instanceof Change.SetIndexSettings || change.write() instanceof Change.PutMappings;
         return isOfIndex && needsNewIndex(answer)
-                ? new Finding(change.id(), ContentReason.NeedsNewIndex, withoutAdvice(answer) + IndexRule.WAY_OUT)
-                : new Finding(change.id(), ContentReason.ObjectRefused, answer);
+                ? new ObjectFinding(change.id(), ContentReason.NeedsNewIndex, withoutAdvice(answer) + IndexRule.WAY_OUT)
+                : new ObjectFinding(change.id(), ContentReason.ObjectRefused, answer);
     }
 
     static boolean needsNewIndex(String answer) {

@@ -35,7 +35,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                     .withProblem(new Difference("this setting", value, stored.get(), false).notApplied(id));
         }
         boolean isForeign = stored.isPresent() && before.isEmpty();
-        Optional<Finding> refusal = isForeign ? owners.refusal(id, Optional.empty()) : Optional.empty();
+        Optional<ObjectFinding> refusal = isForeign ? owners.refusal(id, Optional.empty()) : Optional.empty();
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
         }
@@ -56,7 +56,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
     /** Somebody may need the transient setting during an incident, so it is not reset. */
     private Decision unlessShadowed(ObjectId id, JsonNode value, Decision decision) {
         return observed.temporary().containsKey(id.name()) && !Bodies.hasSetting(observed.temporary(), id.name(), value)
-                ? decision.withProblem(new Finding(
+                ? decision.withProblem(new ObjectFinding(
                         id,
                         ContentReason.Shadowed,
                         "a transient setting has another value, and takes precedence: set it to null in"

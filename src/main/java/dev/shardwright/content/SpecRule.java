@@ -43,11 +43,11 @@ final class SpecRule {
     private SpecRule() {}
 
     /** @param isManaged whether the operator runs the cluster */
-    static Optional<Finding> problem(ObjectId id, JsonNode body, boolean isManaged) {
+    static Optional<ObjectFinding> problem(ObjectId id, JsonNode body, boolean isManaged) {
         return invalidName(id)
                 .or(() -> invalidBody(id, body))
-                .map(why -> new Finding(id, ContentReason.InvalidSpec, why))
-                .or(() -> reserved(id, isManaged).map(why -> new Finding(id, ContentReason.Reserved, why)));
+                .map(why -> new ObjectFinding(id, ContentReason.InvalidSpec, why))
+                .or(() -> reserved(id, isManaged).map(why -> new ObjectFinding(id, ContentReason.Reserved, why)));
     }
 
     private static Optional<String> invalidName(ObjectId id) {

@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kibana.plan.DeployedVersion;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kubernetes.cache.BackgroundReads;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -55,7 +55,7 @@ final class ClusterPoll {
      */
     record Query(
             Target target,
-            Optional<Login> login,
+            Optional<KibanaLogin> login,
             boolean savedObjects,
             Optional<ElasticVersion> wanted,
             DeployedVersion deployed,
@@ -158,7 +158,7 @@ final class ClusterPoll {
     }
 
     /** Each node loads new users by itself, within about two minutes. */
-    private static boolean isAccepted(Target target, Login login) {
+    private static boolean isAccepted(Target target, KibanaLogin login) {
         return isAccepted(target.endpoints().stream()
                 .map(node -> {
                     Target one = new Target(

@@ -7,8 +7,8 @@ import dev.shardwright.connection.ClusterEndpoint;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.KibanaConfiguration.Change;
 import dev.shardwright.kibana.plan.DeployedVersion;
-import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.KeysRule;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.SettingsRule;
@@ -41,7 +41,7 @@ final class ConfigurationRule {
     private final SecretSettings secureSettings;
 
     /** Why Kibana keeps this version although another one is wanted. */
-    private final Optional<Finding> held;
+    private final Optional<KibanaFinding> held;
 
     private ConfigurationRule(
             KibanaObservation seen, KibanaCredentials credentials, String registry, VersionRule rule) {
@@ -68,9 +68,9 @@ final class ConfigurationRule {
         HttpCertificate http = credentials.certificate();
         // With an earlier certificate, everything else can change.
         boolean hasCertificate = http.certificate().isPresent();
-        List<Finding> obstacles = Stream.concat(obstacles(), http.finding().filter(any -> !hasCertificate).stream())
+        List<KibanaFinding> obstacles = Stream.concat(obstacles(), http.finding().filter(any -> !hasCertificate).stream())
                 .toList();
-        List<Finding> findings = Stream.of(
+        List<KibanaFinding> findings = Stream.of(
                         held.stream(),
                         http.finding().filter(any -> hasCertificate).stream(),
                         obstacles.stream(),
@@ -82,7 +82,7 @@ final class ConfigurationRule {
                 Optional.empty(),
                 Optional.empty(),
                 view.unchanged().map(this::pods),
-                keys instanceof KeysRule.Stop(Finding why) ? Optional.of(why) : Optional.empty());
+                keys instanceof KeysRule.Stop(KibanaFinding why) ? Optional.of(why) : Optional.empty());
         Change wanted = !obstacles.isEmpty() || spec.paused()
                 ? kept
                 : switch (keys) {
@@ -95,8 +95,8 @@ final class ConfigurationRule {
     }
 
     /** The problems that prevent every change of the configuration. */
-    private Stream<Finding> obstacles() {
-        Stream<Optional<Finding>> ofSpec = Stream.of(
+    private Stream<KibanaFinding> obstacles() {
+        Stream<Optional<KibanaFinding>> ofSpec = Stream.of(
                 cluster.access().problem(),
                 problemOfLogin(),
                 problemOfSettings("spec.config", SettingsRule.names(spec.config())),
@@ -106,19 +106,19 @@ final class ConfigurationRule {
         return Stream.concat(ofSpec.flatMap(Optional::stream), secureSettings.problems().stream());
     }
 
-    private Optional<Finding> problemOfLogin() {
+    private Optional<KibanaFinding> problemOfLogin() {
         if (cluster.acceptedLogin(view).isPresent()) {
             return Optional.empty();
         }
         Optional<String> paused = cluster.access().link().asOptional().flatMap(ClusterEndpoint::paused);
         return Optional.of(
-                new Finding(
+                new KibanaFinding(
                         KibanaReason.WaitingForCluster,
                         paused.orElse(
                                 "the nodes of the cluster do not know the user of Kibana yet: they load it within about two minutes")));
     }
 
-    private Optional<Finding> problemOfSettings(String field, Collection<String> names) {
+    private Optional<KibanaFinding> problemOfSettings(String field, Collection<String> names) {
         return cluster.upgradedFrom(view, version)
                 .flatMap(from -> SettingsRule.problemOfUpgrade(field, names, from, version))
                 .or(() -> SettingsRule.problem(field, names, Optional.of(version)));
@@ -153,11 +153,11 @@ final class ConfigurationRule {
         return switch (rule) {
             case UpgradeSnapshotRule.Proceed proceed ->
                 new Change(secret, Optional.empty(), podsOf(Optional.of(version), keys), Optional.empty());
-            case UpgradeSnapshotRule.Hold(Finding why) ->
+            case UpgradeSnapshotRule.Hold(KibanaFinding why) ->
                 new Change(secret, Optional.empty(), podsOf(view.running(), keys), Optional.of(why));
             case UpgradeSnapshotRule.Take(String repository) -> {
                 UpgradeSnapshot due = seen.snapshot().orElseThrow();
-                Finding why = new Finding(
+                KibanaFinding why = new KibanaFinding(
                         KibanaReason.TakingSnapshot,
                         "Snapshot " + due.name() + " saves the saved objects of Kibana before the upgrade");
                 yield new Change(

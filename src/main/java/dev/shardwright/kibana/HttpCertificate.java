@@ -9,7 +9,7 @@ import dev.shardwright.certificates.LeafCheck;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.cluster.security.HttpCertificateCopy;
 import dev.shardwright.cluster.security.StoredCertificate;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param certificate the current certificate; empty without TLS, or if there is no valid one
  * @param finding what is wrong with the user's certificate or with a name
  */
-record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optional<Finding> finding) {
+record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optional<KibanaFinding> finding) {
     private static final Duration LIFETIME_OF_AUTHORITY = Duration.ofDays(3650);
     private static final String CERTIFICATE = "ca.crt";
     private static final String KEY = "ca.key";
@@ -67,7 +67,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                 names(view.kibana(), ClusterDomain.current()).stream()
                         .filter(name -> !LeafRequest.isName(name))
                         .findFirst()
-                        .map(text -> new Finding(KibanaReason.InvalidSpec, LeafRequest.notAName(text))));
+                        .map(text -> new KibanaFinding(KibanaReason.InvalidSpec, LeafRequest.notAName(text))));
     }
 
     /**
@@ -115,7 +115,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
         return new HttpCertificate(
                 own.copy().map(copy -> copy.secret(view.kibana())).stream().toList(),
                 own.copy().flatMap(StoredCertificate::certificate),
-                own.message().map(message -> new Finding(KibanaReason.SecretMissing, message)));
+                own.message().map(message -> new KibanaFinding(KibanaReason.SecretMissing, message)));
     }
 
     /** Without the keys, because this text may be written to a log. */

@@ -2,7 +2,7 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Urgency;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,7 +25,7 @@ final class Intervals {
     }
 
     /** When a user must do something, an event usually reports it. So the operator tries again less often. */
-    static Duration next(List<Finding> findings, Duration maxAge) {
+    static Duration next(List<KibanaFinding> findings, Duration maxAge) {
         if (findings.isEmpty()) {
             return maxAge;
         }

@@ -4,7 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.kibana.KibanaConfiguration.Change;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.resources.EvictableVolumes;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
@@ -51,7 +51,7 @@ final class KibanaActions {
     KibanaOutcome act(Kibana kibana, KibanaPlan plan) {
         return switch (plan) {
             case KibanaPlan.Adopt(var orphans, var finding) -> {
-                Finding result =
+                KibanaFinding result =
                         new KibanaOrphans(client, kibana).adoptAll(orphans).orElse(finding);
                 yield new KibanaOutcome.Finished(Optional.empty(), List.of(result), Optional.empty(), Intervals.STEADY);
             }
@@ -71,12 +71,12 @@ final class KibanaActions {
         applier.forget(kibana);
     }
 
-    private record Written(List<Finding> failures, boolean hasNewUser) {}
+    private record Written(List<KibanaFinding> failures, boolean hasNewUser) {}
 
     private Written write(Kibana kibana, KibanaPlan.Basics basics) {
         basics.unannotated().forEach(this::annotate);
-        Optional<Finding> ofService = basics.service().flatMap(service -> apply(kibana, Service.class, service));
-        Optional<Finding> ofUser = basics.user().flatMap(user -> apply(kibana, Secret.class, user.secret()));
+        Optional<KibanaFinding> ofService = basics.service().flatMap(service -> apply(kibana, Service.class, service));
+        Optional<KibanaFinding> ofUser = basics.user().flatMap(user -> apply(kibana, Secret.class, user.secret()));
         return new Written(
                 Stream.concat(ofService.stream(), ofUser.stream()).toList(),
                 ofUser.isEmpty() && basics.user().filter(KibanaUser::isNew).isPresent());
@@ -91,9 +91,9 @@ final class KibanaActions {
         }
     }
 
-    private KibanaOutcome configure(Kibana kibana, KibanaPlan.Configure plan, List<Finding> earlier) {
+    private KibanaOutcome configure(Kibana kibana, KibanaPlan.Configure plan, List<KibanaFinding> earlier) {
         KibanaConfiguration configuration = plan.configuration();
-        List<Finding> ofCertificates = configuration.certificates().stream()
+        List<KibanaFinding> ofCertificates = configuration.certificates().stream()
                 .flatMap(secret -> apply(kibana, Secret.class, secret).stream())
                 .toList();
         boolean isStored = ofCertificates.isEmpty()
@@ -101,9 +101,9 @@ final class KibanaActions {
         Change change = isStored ? configuration.wanted() : configuration.fallback();
         change.snapshot()
                 .ifPresent(snapshot -> create(() -> client.resource(snapshot).create()));
-        Optional<Finding> ofPods =
+        Optional<KibanaFinding> ofPods =
                 change.pods().flatMap(KibanaConfiguration.Pods::objects).flatMap(objects -> deploy(kibana, objects));
-        List<Finding> findings = Stream.of(
+        List<KibanaFinding> findings = Stream.of(
                         earlier.stream(),
                         configuration.findings().stream(),
                         ofCertificates.stream(),
@@ -115,7 +115,7 @@ final class KibanaActions {
                 change.pods().map(KibanaConfiguration.Pods::rendering), findings, plan.noAnswer(), plan.maxAge());
     }
 
-    private Optional<Finding> deploy(Kibana kibana, KibanaConfiguration.Workload objects) {
+    private Optional<KibanaFinding> deploy(Kibana kibana, KibanaConfiguration.Workload objects) {
         return apply(kibana, Secret.class, objects.config())
                 .or(() -> apply(kibana, Deployment.class, objects.deployment()));
     }
@@ -139,14 +139,14 @@ final class KibanaActions {
     }
 
     /** Returns why the object could not be written. */
-    private <T extends HasMetadata> Optional<Finding> apply(Kibana kibana, Class<T> kind, T object) {
+    private <T extends HasMetadata> Optional<KibanaFinding> apply(Kibana kibana, Class<T> kind, T object) {
         return applier.apply(kibana, DesiredObject.of(kind, object)).map(KibanaActions::finding);
     }
 
-    private static Finding finding(ApplyFailure failure) {
+    private static KibanaFinding finding(ApplyFailure failure) {
         KibanaReason reason = failure.reason()
                 .map(r -> r == ConditionReason.NameTaken ? KibanaReason.NameTaken : KibanaReason.Rejected)
                 .orElse(KibanaReason.Starting);
-        return new Finding(reason, failure.message());
+        return new KibanaFinding(reason, failure.message());
     }
 }

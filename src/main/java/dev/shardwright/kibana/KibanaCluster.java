@@ -11,8 +11,8 @@ import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
-import dev.shardwright.kibana.plan.Finding;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaFinding;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.resources.Connection;
 import dev.shardwright.kubernetes.Names;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param login the user of Kibana in an external cluster; empty for an ElasticCluster, where the operator creates it
  * @param problem why Kibana cannot use the cluster
  */
-record KibanaCluster(LinkState link, Optional<Login> login, Optional<Finding> problem) {
+record KibanaCluster(LinkState link, Optional<KibanaLogin> login, Optional<KibanaFinding> problem) {
     private static final String CREDENTIALS = "spec.external.credentialsSecretName: ";
 
     static KibanaCluster of(Kibana kibana, LinkState link) {
@@ -58,11 +58,11 @@ record KibanaCluster(LinkState link, Optional<Login> login, Optional<Finding> pr
                         KibanaReason.InvalidSpec,
                         CREDENTIALS
                                 + "Kibana does not start with the user elastic: use a user with the role kibana_system")
-                : new KibanaCluster(link, Optional.of(new Login(user, password)), Optional.empty());
+                : new KibanaCluster(link, Optional.of(new KibanaLogin(user, password)), Optional.empty());
     }
 
     private static KibanaCluster refused(LinkState link, ExplainedReason reason, String message) {
-        return new KibanaCluster(link, Optional.empty(), Optional.of(new Finding(reason, message)));
+        return new KibanaCluster(link, Optional.empty(), Optional.of(new KibanaFinding(reason, message)));
     }
 
     /** Where the operator sends its requests; empty if there is a problem. */
@@ -71,7 +71,7 @@ record KibanaCluster(LinkState link, Optional<Login> login, Optional<Finding> pr
     }
 
     /** The user that the pods are to have; empty if none is stored. */
-    Optional<Login> login(KibanaView view) {
+    Optional<KibanaLogin> login(KibanaView view) {
         return view.spec().clusterRef() != null ? KibanaUser.stored(view) : login;
     }
 

@@ -1,7 +1,7 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.resources.Rendering;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param wanted what follows when they are stored
  * @param fallback what follows when they or new keys cannot be stored, because the next reconcile would have other ones
  */
-record KibanaConfiguration(List<Finding> findings, List<Secret> certificates, Change wanted, Change fallback) {
+record KibanaConfiguration(List<KibanaFinding> findings, List<Secret> certificates, Change wanted, Change fallback) {
 
     /**
      * Writes, in their order.
@@ -26,7 +26,7 @@ record KibanaConfiguration(List<Finding> findings, List<Secret> certificates, Ch
      * @param pods empty if Kibana cannot start yet
      * @param finding why the keys or the Snapshot prevent a change
      */
-    record Change(Optional<Secret> keys, Optional<Snapshot> snapshot, Optional<Pods> pods, Optional<Finding> finding) {
+    record Change(Optional<Secret> keys, Optional<Snapshot> snapshot, Optional<Pods> pods, Optional<KibanaFinding> finding) {
         static final Change NONE = new Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 

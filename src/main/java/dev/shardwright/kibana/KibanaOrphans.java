@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.apply.ServerSideApply;
@@ -25,14 +25,14 @@ import java.util.stream.StreamSupport;
 record KibanaOrphans(KubernetesClient client, Kibana kibana) {
 
     /** Returns why the API server refuses it. If an object has changed, the next reconcile tries again. */
-    Optional<Finding> adoptAll(List<HasMetadata> orphans) {
+    Optional<KibanaFinding> adoptAll(List<HasMetadata> orphans) {
         try {
             orphans.forEach(this::adopt);
             return Optional.empty();
         } catch (KubernetesClientException e) {
             return ApiErrors.isConflict(e) || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
                     ? Optional.empty()
-                    : Optional.of(new Finding(
+                    : Optional.of(new KibanaFinding(
                             KibanaReason.Rejected,
                             ApiErrors.failure(KibanaPlan.Adopt.names(orphans), e)
                                     .message()));

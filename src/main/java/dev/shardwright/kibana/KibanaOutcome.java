@@ -1,6 +1,6 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.resources.Rendering;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +20,6 @@ sealed interface KibanaOutcome {
      * @param noAnswer why the cluster does not answer
      * @param maxAge how long the answer of the cluster is valid
      */
-    record Finished(Optional<Rendering> current, List<Finding> findings, Optional<Finding> noAnswer, Duration maxAge)
+    record Finished(Optional<Rendering> current, List<KibanaFinding> findings, Optional<KibanaFinding> noAnswer, Duration maxAge)
             implements KibanaOutcome {}
 }

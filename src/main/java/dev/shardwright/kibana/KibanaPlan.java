@@ -1,7 +1,7 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.resources.EvictableVolumes;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kubernetes.Labels;
@@ -22,7 +22,7 @@ sealed interface KibanaPlan {
      *
      * @param orphans those to adopt now
      */
-    record Adopt(List<HasMetadata> orphans, Finding finding) implements KibanaPlan {
+    record Adopt(List<HasMetadata> orphans, KibanaFinding finding) implements KibanaPlan {
         static String names(List<HasMetadata> orphans) {
             return orphans.stream()
                     .map(object -> object.getKind() + " " + object.getMetadata().getName())
@@ -39,7 +39,7 @@ sealed interface KibanaPlan {
      * @param noAnswer why it does not answer
      * @param maxAge how long its answer is valid
      */
-    record Configure(Basics basics, KibanaConfiguration configuration, Optional<Finding> noAnswer, Duration maxAge)
+    record Configure(Basics basics, KibanaConfiguration configuration, Optional<KibanaFinding> noAnswer, Duration maxAge)
             implements KibanaPlan {}
 
     /**
@@ -73,7 +73,7 @@ sealed interface KibanaPlan {
         if (!Labels.isTrue(view.kibana(), Labels.ADOPT_ORPHANS)) {
             return new Adopt(
                     List.of(),
-                    new Finding(
+                    new KibanaFinding(
                             KibanaReason.NameTaken,
                             names
                                     + ": already exists and is not owned by this Kibana. If an earlier Kibana of this name left it,"
@@ -83,7 +83,7 @@ sealed interface KibanaPlan {
         }
         return new Adopt(
                 view.spec().paused() ? List.of() : view.orphans(),
-                new Finding(KibanaReason.Starting, "adopting " + names));
+                new KibanaFinding(KibanaReason.Starting, "adopting " + names));
     }
 
     private static Basics basics(KibanaView view, KibanaCredentials credentials) {

@@ -9,8 +9,8 @@ import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
-import dev.shardwright.kibana.plan.Finding;
 import dev.shardwright.kibana.plan.KeysRule;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.SettingsRule;
@@ -43,7 +43,7 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
     /** @param secrets those of spec.secureSettings that are known, by name */
     public List<SpecProblem> problems(Map<String, Optional<Secret>> secrets) {
         KibanaSpec spec = kibana.getSpec();
-        List<Finding> found = new ArrayList<>();
+        List<KibanaFinding> found = new ArrayList<>();
         versionRule().finding().ifPresent(found::add);
         settings("spec.config", SettingsRule.names(spec.config())).ifPresent(found::add);
         PodTemplateRule.problem(spec.podTemplate()).ifPresent(found::add);
@@ -61,7 +61,7 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
                 .problems());
         spec.http().tls().subjectAltNames().stream()
                 .filter(name -> !LeafRequest.isName(name))
-                .forEach(name -> found.add(new Finding(KibanaReason.InvalidSpec, LeafRequest.notAName(name))));
+                .forEach(name -> found.add(new KibanaFinding(KibanaReason.InvalidSpec, LeafRequest.notAName(name))));
         return found.stream()
                 .filter(finding -> finding.reason().isActionNeeded())
                 .map(KibanaSpecCheck::problem)
@@ -101,17 +101,17 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
             return Optional.empty();
         }
         return KeysRule.decide(secret, false, Optional.empty(), Optional.empty(), "", Optional.of(false), shared)
-                        instanceof KeysRule.Stop(Finding why)
+                        instanceof KeysRule.Stop(KibanaFinding why)
                 ? Optional.of(problem(why))
                 : Optional.empty();
     }
 
-    private static SpecProblem problem(Finding finding) {
+    private static SpecProblem problem(KibanaFinding finding) {
         return new SpecProblem(finding.reason(), finding.message());
     }
 
-    private Optional<Finding> settings(String field, Collection<String> names) {
-        Optional<Finding> ofUpgrade = isUpgrade()
+    private Optional<KibanaFinding> settings(String field, Collection<String> names) {
+        Optional<KibanaFinding> ofUpgrade = isUpgrade()
                 ? SettingsRule.problemOfUpgrade(
                         field, names, running.get(), version().get())
                 : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.cluster.security.KibanaLogins;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.LoginRule;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.secrets.Passwords;
@@ -21,7 +21,7 @@ record KibanaUser(Secret secret, boolean isNew) {
 
     /** The desired state. A new password is random. */
     static KibanaUser of(KibanaView view) {
-        Optional<Login> stored = stored(view);
+        Optional<KibanaLogin> stored = stored(view);
         LoginRule rule = LoginRule.decide(
                 KibanaNames.users(view.name()),
                 stored,
@@ -40,18 +40,18 @@ record KibanaUser(Secret secret, boolean isNew) {
     }
 
     /** The login in the Secret; empty if there is none. */
-    static Optional<Login> stored(KibanaView view) {
+    static Optional<KibanaLogin> stored(KibanaView view) {
         return login(view, "");
     }
 
-    private static Optional<Login> login(KibanaView view, String prefix) {
+    private static Optional<KibanaLogin> login(KibanaView view, String prefix) {
         Optional<Secret> secret = view.own(Secret.class, KibanaNames.user(view.kibana()));
         return SecretData.text(secret, prefix + KibanaLogins.USERNAME)
                 .flatMap(user -> SecretData.text(secret, prefix + KibanaLogins.PASSWORD)
-                        .map(password -> new Login(user, password)));
+                        .map(password -> new KibanaLogin(user, password)));
     }
 
-    private static void put(Map<String, String> texts, String prefix, Login login) {
+    private static void put(Map<String, String> texts, String prefix, KibanaLogin login) {
         texts.put(prefix + KibanaLogins.USERNAME, login.username());
         texts.put(prefix + KibanaLogins.PASSWORD, login.password());
     }

@@ -5,7 +5,7 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.DeployedVersion;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.Rollout;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.KibanaYml;
@@ -173,7 +173,7 @@ record KibanaView(
     }
 
     /** The user in the configuration of the pods. */
-    Optional<Login> deployedLogin() {
+    Optional<KibanaLogin> deployedLogin() {
         return deployed.flatMap(d -> KibanaYml.login(d.yml()));
     }
 

@@ -5,8 +5,8 @@ import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.elasticsearch.answer.Reply;
-import dev.shardwright.kibana.plan.Finding;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaFinding;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState;
@@ -40,7 +40,7 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
     }
 
     /** A new user only after all nodes accept it; until then, that of the pods. */
-    Optional<Login> acceptedLogin(KibanaView view) {
+    Optional<KibanaLogin> acceptedLogin(KibanaView view) {
         return facts().filter(ClusterPoll.State::accepted).isPresent() ? access.login(view) : view.deployedLogin();
     }
 
@@ -75,7 +75,7 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
     }
 
     /** Whether pods run an earlier version than the one for which they were created. */
-    Optional<Finding> problemOfImage(KibanaView view) {
+    Optional<KibanaFinding> problemOfImage(KibanaView view) {
         if (view.unverifiedRevision().isEmpty()
                 || view.running().isEmpty()
                 || savedObjects().isEmpty()) {
@@ -85,8 +85,8 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
     }
 
     /** Why a cluster that {@linkplain #isKnown is known} does not answer. */
-    Optional<Finding> noAnswer(KibanaView view) {
-        return state(view) instanceof ClusterState.Unknown(Finding why) ? Optional.of(why) : Optional.empty();
+    Optional<KibanaFinding> noAnswer(KibanaView view) {
+        return state(view) instanceof ClusterState.Unknown(KibanaFinding why) ? Optional.of(why) : Optional.empty();
     }
 
     private ClusterState state(KibanaView view) {
@@ -96,7 +96,7 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
         return switch (answer.get()) {
             case Reply.Answer<ClusterPoll.State>(var facts) -> new ClusterState.Answers(facts.versions(), facts.red());
             case Reply.Failure<ClusterPoll.State>(var problem, var message) ->
-                new ClusterState.Unknown(new Finding(
+                new ClusterState.Unknown(new KibanaFinding(
                         view.running().isPresent()
                                 ? KibanaReason.ElasticsearchUnavailable
                                 : KibanaReason.WaitingForCluster,
@@ -104,9 +104,9 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
         };
     }
 
-    private Finding withProgress(Finding why) {
+    private KibanaFinding withProgress(KibanaFinding why) {
         return facts().filter(known -> why.reason() == KibanaReason.WaitingForVersion)
-                .map(known -> new Finding(why.reason(), why.message() + " (nodes with it: " + known.oldest() + ")"))
+                .map(known -> new KibanaFinding(why.reason(), why.message() + " (nodes with it: " + known.oldest() + ")"))
                 .orElse(why);
     }
 }

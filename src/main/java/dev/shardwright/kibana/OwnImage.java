@@ -4,7 +4,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.VersionRule;
@@ -69,10 +69,10 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
      *
      * @param running the version for which the pods were created
      */
-    static Optional<Finding> earlierThan(ElasticVersion running, SavedObjects saved) {
+    static Optional<KibanaFinding> earlierThan(ElasticVersion running, SavedObjects saved) {
         return saved.version()
                 .filter(shown -> shown.compareTo(running) < 0)
-                .map(shown -> new Finding(
+                .map(shown -> new KibanaFinding(
                         KibanaReason.InvalidSpec,
                         "the image of the pods has Kibana " + shown
                                 + ", as the saved objects show, but Kibana is to run "
@@ -98,7 +98,7 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
             return new VersionRule(
                     running,
                     Optional.of(
-                            new Finding(
+                            new KibanaFinding(
                                     KibanaReason.InvalidSpec,
                                     message
                                             + ". If the tag is not the version of Kibana, name the image by its digest alone")));
@@ -107,7 +107,7 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
                 rule.version(),
                 rule.finding()
                         .map(why -> asked.isEmpty() && why.message().contains("spec.version")
-                                ? new Finding(why.reason(), found + ", and counts as spec.version: " + why.message())
+                                ? new KibanaFinding(why.reason(), found + ", and counts as spec.version: " + why.message())
                                 : why));
     }
 }

@@ -2,7 +2,7 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
  *
  * @param values by the name of the setting
  */
-record SecretSettings(Map<String, String> values, List<Finding> problems) {
+record SecretSettings(Map<String, String> values, List<KibanaFinding> problems) {
 
     /**
      * Reads them from the Secrets.
@@ -28,15 +28,15 @@ record SecretSettings(Map<String, String> values, List<Finding> problems) {
     static SecretSettings of(
             List<SecureSettingsRef> refs,
             Map<String, Optional<Secret>> secrets,
-            BiFunction<String, Collection<String>, Optional<Finding>> check) {
+            BiFunction<String, Collection<String>, Optional<KibanaFinding>> check) {
         Map<String, String> values = new HashMap<>();
         Map<String, SecureSettingsRef> sources = new HashMap<>();
-        List<Finding> problems = new ArrayList<>();
+        List<KibanaFinding> problems = new ArrayList<>();
         for (SecureSettingsRef ref : refs) {
             String field = "spec.secureSettings: Secret " + ref.secretName();
             Optional<Map<String, String>> data = secrets.get(ref.secretName()).map(NamedSecrets::text);
             if (data.isEmpty()) {
-                problems.add(new Finding(
+                problems.add(new KibanaFinding(
                         KibanaReason.SecretMissing,
                         field + " does not exist in this namespace: create it, or remove it"));
                 continue;
@@ -47,14 +47,14 @@ record SecretSettings(Map<String, String> values, List<Finding> problems) {
                 SecureSettingsRef other = sources.put(entry.setting(), ref);
                 if (other != null
                         && !(other.entries().isEmpty() && ref.entries().isEmpty())) {
-                    problems.add(new Finding(
+                    problems.add(new KibanaFinding(
                             KibanaReason.ConfigRefused,
                             place + ": " + entry.setting() + " already has a value from Secret " + other.secretName()
                                     + ": remove one"));
                 }
                 String value = data.get().get(entry.key());
                 if (value == null) {
-                    problems.add(new Finding(
+                    problems.add(new KibanaFinding(
                             KibanaReason.SecretMissing,
                             place + ": Secret " + ref.secretName() + " has no key " + entry.key()
                                     + ": add it, or remove the entry"));

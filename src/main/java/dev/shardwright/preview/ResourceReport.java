@@ -19,8 +19,8 @@ public record ResourceReport(
         Change change,
         int nodes,
         List<PoolChange> pools,
-        List<Finding> problems,
-        List<Finding> warnings,
+        List<PreviewFinding> problems,
+        List<PreviewFinding> warnings,
         List<String> blocked,
         List<String> notes,
         List<String> unchecked) {

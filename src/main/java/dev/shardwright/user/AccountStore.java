@@ -48,9 +48,9 @@ final class AccountStore {
     }
 
     /** Why {@link #load} has returned nothing. Kubernetes deletes the Secret of an earlier cluster by itself. */
-    Finding taken(ElasticCluster cluster) {
+    UserFinding taken(ElasticCluster cluster) {
         Secret other = secret.orElseThrow();
-        return new Finding(
+        return new UserFinding(
                 UserReason.NameTaken,
                 "In the namespace of the cluster, "
                         + Ownership.whyTaken(

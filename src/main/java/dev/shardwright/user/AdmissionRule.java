@@ -35,13 +35,13 @@ final class AdmissionRule {
      * @param users all that name this cluster
      * @param accounts those that have access now. A new or changed user never takes their place
      */
-    static Map<String, Finding> refused(
+    static Map<String, UserFinding> refused(
             ElasticCluster cluster, List<ElasticUser> users, Map<String, Account> accounts) {
-        Map<String, Finding> refused = new HashMap<>();
+        Map<String, UserFinding> refused = new HashMap<>();
         int count = 0;
         int bytes = 0;
         for (ElasticUser user : users.stream().sorted(byPriority(accounts)).toList()) {
-            Optional<Finding> refusal = refusal(cluster, user);
+            Optional<UserFinding> refusal = refusal(cluster, user);
             if (refusal.isPresent()) {
                 refused.put(UserNames.account(user), refusal.get());
             } else if (count == MOST_USERS || bytes + bytes(user) > MOST_BYTES) {
@@ -55,16 +55,16 @@ final class AdmissionRule {
     }
 
     /** For a user whose cluster the operator does not know. Another namespace must not learn whether it exists. */
-    static Finding withoutCluster(ElasticUser user) {
+    static UserFinding withoutCluster(ElasticUser user) {
         return isOfOtherNamespace(user)
                 ? notGranted(user, user.getSpec().roles())
-                : Finding.waiting(
+                : UserFinding.waiting(
                         UserReason.ClusterMissing,
                         "ElasticCluster " + user.getSpec().clusterRef().name()
                                 + " does not exist in this namespace: create it, or correct spec.clusterRef");
     }
 
-    static Optional<Finding> refusal(ElasticCluster cluster, ElasticUser user) {
+    static Optional<UserFinding> refusal(ElasticCluster cluster, ElasticUser user) {
         List<String> roles = user.getSpec().roles();
         List<String> notGranted =
                 AccessRule.notGranted(cluster, user.getMetadata().getNamespace(), roles);
@@ -72,13 +72,13 @@ final class AdmissionRule {
     }
 
     /** The problem of a user that no cluster accepts. */
-    static Optional<Finding> invalid(ElasticUser user) {
+    static Optional<UserFinding> invalid(ElasticUser user) {
         List<String> roles = user.getSpec().roles();
         return AccessRule.invalid(roles)
                 .or(() -> Optional.of("at least one role is needed").filter(text -> roles.isEmpty()))
                 .map(problem -> "spec.roles: " + problem)
                 .or(() -> secretOfCluster(user))
-                .map(message -> Finding.stalled(UserReason.InvalidSpec, message));
+                .map(message -> UserFinding.stalled(UserReason.InvalidSpec, message));
     }
 
     /** The cluster may need one of these Secrets only later, and would then stop. */
@@ -102,8 +102,8 @@ final class AdmissionRule {
                 : Optional.empty();
     }
 
-    private static Finding notGranted(ElasticUser user, List<String> roles) {
-        return Finding.stalled(
+    private static UserFinding notGranted(ElasticUser user, List<String> roles) {
+        return UserFinding.stalled(
                 UserReason.NotGranted,
                 ("No access: there is no ElasticCluster %s/%s that this operator watches and that grants %s to the"
                                 + " namespace %s. Ask the owner of the cluster to add this to spec.auth.grants, or correct"
@@ -115,8 +115,8 @@ final class AdmissionRule {
                                 user.getMetadata().getNamespace()));
     }
 
-    private static Finding tooMany(ElasticUser user, boolean byNumber) {
-        return Finding.stalled(
+    private static UserFinding tooMany(ElasticUser user, boolean byNumber) {
+        return UserFinding.stalled(
                 UserReason.TooManyUsers,
                 "ElasticUser " + user.getMetadata().getName() + " has no access: "
                         + (byNumber

@@ -52,7 +52,7 @@ final class ClusterUsers implements AutoCloseable {
     private static final Duration LONGEST_ROUND = Duration.ofSeconds(20);
 
     private final ResourceID id;
-    private final Surroundings around;
+    private final Dependencies around;
     private final SecretLookup secrets;
     private final Reports reports;
     private final ConnectionCheck connections;
@@ -74,14 +74,14 @@ final class ClusterUsers implements AutoCloseable {
      *
      * @param random creates a password
      */
-    record Surroundings(
+    record Dependencies(
             UserObjects objects,
             Function<ResourceID, Optional<Realm>> realms,
             Function<Target, SecurityApi> connect,
             InstantSource clock,
             Supplier<String> random) {}
 
-    ClusterUsers(ResourceID cluster, Surroundings around) {
+    ClusterUsers(ResourceID cluster, Dependencies around) {
         this.id = cluster;
         this.around = around;
         this.secrets = new SecretLookup(around.objects());
@@ -160,7 +160,7 @@ final class ClusterUsers implements AutoCloseable {
                     stored.<Map<String, Account>>map(Accounts::byName).orElse(Map.of());
             List<ElasticUser> readable =
                     users.stream().filter(user -> Unreadable.in(user).isEmpty()).toList();
-            Map<String, Finding> refused = AdmissionRule.refused(cluster, readable, before);
+            Map<String, UserFinding> refused = AdmissionRule.refused(cluster, readable, before);
             admitted = readable.stream()
                     .filter(user -> !refused.containsKey(UserNames.account(user)))
                     .toList();
@@ -204,7 +204,7 @@ final class ClusterUsers implements AutoCloseable {
             secrets.forgetOld(now());
             realm.ifPresent(found -> roles.read(found, reportedAsMissing()));
             Accounts stored = accounts;
-            Optional<Finding> unsaved = update(stored.trust());
+            Optional<UserFinding> unsaved = update(stored.trust());
             if (realm.isEmpty()) {
                 if (accounts.keysToEnd().isPresent()) {
                     sweep.cannotRun(
@@ -223,7 +223,7 @@ final class ClusterUsers implements AutoCloseable {
                             .toList(),
                     now());
             nodes.begin(realm.get().target().endpoints());
-            Delivery.Means means = new Delivery.Means(
+            Delivery.Context means = new Delivery.Context(
                     cluster, realm.get(), connection, nodes, roles, secrets, connections, accounts.sealKey());
             List<Result> results = deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
             if (unsaved.isEmpty()) {
@@ -240,7 +240,7 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         /** Applies the rules to all accounts, and stores them. Returns the refusal of the API server, if there is one. */
-        private Optional<Finding> update(Optional<Distributed> trust) {
+        private Optional<UserFinding> update(Optional<Distributed> trust) {
             SortedMap<String, Account> next = new TreeMap<>();
             Instant now = now();
             for (ElasticUser user : admitted) {
@@ -261,7 +261,7 @@ final class ClusterUsers implements AutoCloseable {
             return save();
         }
 
-        private Optional<Finding> save() {
+        private Optional<UserFinding> save() {
             try {
                 store.save(cluster, accounts);
                 return Optional.empty();
@@ -289,7 +289,7 @@ final class ClusterUsers implements AutoCloseable {
             return new ApplicationSecret(user, accounts.sealKey()).read(secrets.find(user, now()));
         }
 
-        private List<Result> deliver(Delivery.Means means, Function<ElasticUser, Optional<Finding>> obstacle) {
+        private List<Result> deliver(Delivery.Context means, Function<ElasticUser, Optional<UserFinding>> obstacle) {
             List<Result> results = new ArrayList<>();
             Instant end = now().plus(LONGEST_ROUND);
             while (results.size() < admitted.size() && now().isBefore(end)) {
@@ -315,7 +315,7 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         private void swept(KeyScan scan, boolean canSave) {
-            doubtKeysBesides(scan.valid());
+            recheckKeysExcept(scan.valid());
             if (canSave
                     && accounts.keysToEnd()
                             .filter(until -> !scan.started().isBefore(until))
@@ -335,7 +335,7 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         /** Somebody may have invalidated a key. The nodes are asked about it again. */
-        private void doubtKeysBesides(Set<String> valid) {
+        private void recheckKeysExcept(Set<String> valid) {
             admitted.stream()
                     .filter(user -> account(user)
                             .key()
@@ -345,8 +345,8 @@ final class ClusterUsers implements AutoCloseable {
         }
 
         /** After a start of the operator, a running cluster has not been reconciled yet. */
-        private void reportWithoutNodes(Optional<Finding> unsaved) {
-            Finding why = unsaved.orElseGet(() -> Finding.waiting(
+        private void reportWithoutNodes(Optional<UserFinding> unsaved) {
+            UserFinding why = unsaved.orElseGet(() -> UserFinding.waiting(
                     UserReason.WaitingForCluster, "The login cannot be checked: no node of the cluster runs"));
             boolean mayRun = link instanceof LinkState.NotSeenYet;
             admitted.stream()

@@ -43,7 +43,7 @@ final class ConnectionCheck {
      * @param obstacle why a client cannot connect with them
      */
     record Connection(
-            String url, Optional<String> authorities, Optional<IssuedCertificate> client, Optional<Finding> obstacle) {}
+            String url, Optional<String> authorities, Optional<IssuedCertificate> client, Optional<UserFinding> obstacle) {}
 
     /** @param namespace that of the cluster */
     ConnectionCheck(UserObjects objects, String namespace) {
@@ -62,8 +62,8 @@ final class ConnectionCheck {
         // All clients share one certificate. With a PKI realm it can be a login, which no grant covers.
         boolean isGuest = !user.clusterNamespace().equals(user.getMetadata().getNamespace());
         boolean withholds = isGuest && target.clientCertificate().isPresent() && PkiRealm.isIn(cluster);
-        Optional<Finding> obstacle = address.problem()
-                .map(problem -> Finding.stalled(UserReason.AddressUnusable, problem))
+        Optional<UserFinding> obstacle = address.problem()
+                .map(problem -> UserFinding.stalled(UserReason.AddressUnusable, problem))
                 .or(() -> authorities.flatMap(trusted -> whyNotVerified(cluster, realm, trusted, now)))
                 .or(() -> withholds ? whyCertificateIsNeeded(cluster) : Optional.empty())
                 .or(() -> whyBlocked(user, cluster, realm, now));
@@ -75,7 +75,7 @@ final class ConnectionCheck {
      * A connection is made for the stored certificate, which nodes load up to two minutes later. Until then, it works
      * only if it also fits the earlier one, as after a renewal.
      */
-    Optional<Finding> whyNotLoaded(ElasticUser user, Connection connection, Delivery.Means means, Instant now) {
+    Optional<UserFinding> whyNotLoaded(ElasticUser user, Connection connection, Delivery.Context means, Instant now) {
         Optional<String> stored = presented(means.realm());
         if (stored.isEmpty() || stored.equals(loaded)) {
             return Optional.empty();
@@ -91,7 +91,7 @@ final class ConnectionCheck {
                 loaded.isPresent() ? fits(connection, loaded.get(), now) : hasUsualNames || UserReport.wasReady(user);
         return works
                 ? Optional.empty()
-                : Optional.of(Finding.waiting(
+                : Optional.of(UserFinding.waiting(
                         UserReason.WaitingForNodes,
                         "Not every node has loaded the current certificate yet. This takes up to two minutes"));
     }
@@ -111,7 +111,7 @@ final class ConnectionCheck {
                 .filter(pem -> realm.target().tls() && checks.info(pem).isPresent());
     }
 
-    private Optional<Finding> whyNotVerified(ElasticCluster cluster, Realm realm, String trusted, Instant now) {
+    private Optional<UserFinding> whyNotVerified(ElasticCluster cluster, Realm realm, String trusted, Instant now) {
         HttpTls tls = cluster.getSpec().http().tls();
         String secret = tls.secretName() != null
                 ? tls.secretName()
@@ -121,16 +121,16 @@ final class ConnectionCheck {
         }
         return presented(realm)
                 .flatMap(chain -> checks.server(chain, trusted).flaw(now))
-                .map(flaw -> Finding.stalled(
+                .map(flaw -> UserFinding.stalled(
                         UserReason.CertificateNotVerifiable,
                         "Secret " + secret + " of the ElasticCluster: " + flaw.message()));
     }
 
-    private static Optional<Finding> whyCertificateIsNeeded(ElasticCluster cluster) {
+    private static Optional<UserFinding> whyCertificateIsNeeded(ElasticCluster cluster) {
         if (cluster.getSpec().http().tls().clientAuthentication() != ClientAuthentication.Required) {
             return Optional.empty();
         }
-        return Optional.of(Finding.stalled(
+        return Optional.of(UserFinding.stalled(
                 UserReason.ClientCertificateMissing,
                 "The cluster requires a client certificate, and the Secret has none: with the PKI realm of the cluster,"
                         + " it could be a login. The application needs one from an authority in"
@@ -139,7 +139,7 @@ final class ConnectionCheck {
     }
 
     /** The operator's own policy admits all clients. With spec.url, they can come through a proxy. */
-    private Optional<Finding> whyBlocked(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
+    private Optional<UserFinding> whyBlocked(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
         if (!cluster.getSpec().networkPolicy().disabled() || user.getSpec().url() != null) {
             return Optional.empty();
         }
@@ -149,7 +149,7 @@ final class ConnectionCheck {
         if (blocking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Finding.stalled(
+        return Optional.of(UserFinding.stalled(
                 UserReason.BlockedByNetworkPolicy,
                 "NetworkPolicy " + ShortList.of(blocking) + " in the namespace " + user.clusterNamespace()
                         + " admits no pod of the namespace " + namespace + " to port " + Names.HTTP_PORT

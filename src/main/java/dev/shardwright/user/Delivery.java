@@ -32,16 +32,16 @@ final class Delivery {
     /** If Elasticsearch refuses every key, the operator must not create one in each round. */
     private static final Duration BETWEEN_REFUSED_KEYS = Duration.ofSeconds(30);
 
-    private final Means means;
+    private final Context means;
     private final ElasticUser user;
     private final Account account;
     private final ApplicationSecret secret;
     private final KnownRoles roles;
     private final Instant now;
-    private Optional<Finding> work = Optional.empty();
+    private Optional<UserFinding> work = Optional.empty();
 
     /** What the deliveries of one cluster share. */
-    record Means(
+    record Context(
             ElasticCluster cluster,
             Realm realm,
             SecurityApi api,
@@ -51,7 +51,7 @@ final class Delivery {
             ConnectionCheck connections,
             String sealKey) {}
 
-    Delivery(Means means, ElasticUser user, Account account, Instant now) {
+    Delivery(Context means, ElasticUser user, Account account, Instant now) {
         this.means = means;
         this.user = user;
         this.account = account;
@@ -75,7 +75,7 @@ final class Delivery {
                 .filter(desired -> SecretPatch.isNeeded(desired, stored))
                 .ifPresent(desired -> means.secrets().write(user, desired, stored));
         // An application with an address or a root of its own can use the Secret, so an obstacle does not keep it back.
-        Optional<Finding> notReady = wanted.filter(this::fitsSpec).isPresent()
+        Optional<UserFinding> notReady = wanted.filter(this::fitsSpec).isPresent()
                 ? connection
                         .obstacle()
                         .or(() -> whyNotUsable(wanted.get()))
@@ -98,7 +98,7 @@ final class Delivery {
     private Optional<Issued> nextPassword() {
         if (account.next().isEmpty()) {
             if (account.password().isEmpty() || isRotationDue()) {
-                work = Optional.of(Finding.waiting(
+                work = Optional.of(UserFinding.waiting(
                         UserReason.Rotating,
                         "The password is replaced when the earlier one has ended, at "
                                 + Timestamps.text(account.earlierValidUntil().orElse(now))));
@@ -130,7 +130,7 @@ final class Delivery {
                 return Optional.of(new Issued(key, AccountRule.issue(user, account, privileges, now)));
             }
             case Reply.Answer<Outcome<Authentication.ApiKey>>(Outcome.Refused<Authentication.ApiKey>(var error)) ->
-                work = Optional.of(new Finding(
+                work = Optional.of(new UserFinding(
                         UserReason.KeyRefused,
                         "Elasticsearch does not create an API key: " + error.reason()
                                 + ". Correct this in the cluster, or set spec.credential to Password",
@@ -164,17 +164,17 @@ final class Delivery {
     }
 
     /** A node that starts cannot be asked, and may have read the file realm before the change. */
-    private Optional<Finding> whyNotLoaded(Account.Password login) {
+    private Optional<UserFinding> whyNotLoaded(Account.Password login) {
         Answer answer =
                 means.nodes().ask(means.api(), Issued.basic(login), account.roles(), Optional.of(account.changed()));
-        return finding(answer).or(() -> Optional.of(Finding.waiting(
+        return finding(answer).or(() -> Optional.of(UserFinding.waiting(
                         UserReason.WaitingForNodes, "Nodes that are not ready get two minutes to load the new login"))
                 .filter(wait -> means.realm().hasOtherNodes()
                         && now.isBefore(account.changed().plus(AccountRule.LOADING))));
     }
 
     /** A node that does not answer the operator does not answer the application either, so it refuses nothing. */
-    private Optional<Finding> whyNotUsable(Issued issued) {
+    private Optional<UserFinding> whyNotUsable(Issued issued) {
         Answer answer = ask(issued);
         return answer instanceof Answer.Unknown unknown && unknown.acceptedByOthers() && UserReport.wasReady(user)
                 ? Optional.empty()
@@ -193,7 +193,7 @@ final class Delivery {
                                 Optional.of(account.changed()).filter(time -> !UserReport.wasReady(user)));
     }
 
-    private Optional<Finding> finding(Answer answer) {
+    private Optional<UserFinding> finding(Answer answer) {
         return switch (answer) {
             case Answer.Accepted accepted -> Optional.empty();
             case Answer.Unknown unknown -> Optional.of(noAnswer("The login cannot be checked: " + unknown.why()));
@@ -201,21 +201,21 @@ final class Delivery {
         };
     }
 
-    private Finding notLoaded(String node) {
+    private UserFinding notLoaded(String node) {
         Optional<String> paused = PausedLogins.message(means.cluster());
         if (now.isBefore(account.changed().plus(UNTIL_STALLED))) {
-            return Finding.waiting(
+            return UserFinding.waiting(
                     UserReason.WaitingForNodes,
                     paused.orElse(
                             "Not every node has loaded the login and its roles yet. This takes up to two minutes"));
         }
-        return Finding.stalled(
+        return UserFinding.stalled(
                 UserReason.NotAccepted,
                 paused.orElse("The node " + node + " does not accept the login with its roles. See whether the"
                         + " ElasticCluster is Stalled"));
     }
 
-    private Optional<Finding> roleProblem() {
+    private Optional<UserFinding> roleProblem() {
         if (!roles.covers(account.roles())) {
             return Optional.of(noAnswer("It is not known yet whether the roles exist"
                     + means.roles().failure().map(why -> ": " + why).orElse("")));
@@ -228,7 +228,7 @@ final class Delivery {
                         && user.getStatus().missingRoles().stream().anyMatch(missing::contains));
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(UserReason.RoleMissing, missingRoles(missing), stalled));
+                : Optional.of(new UserFinding(UserReason.RoleMissing, missingRoles(missing), stalled));
     }
 
     private String missingRoles(List<String> missing) {
@@ -245,22 +245,22 @@ final class Delivery {
     }
 
     /** A user that is ready stays so, for example after a restart of the operator. */
-    private Optional<Finding> uncheckedRoles() {
+    private Optional<UserFinding> uncheckedRoles() {
         return Optional.of(means.roles().unchecked(account.roles()))
                 .filter(unchecked -> !unchecked.isEmpty() && !UserReport.wasReady(user))
-                .map(unchecked -> Finding.waiting(
+                .map(unchecked -> UserFinding.waiting(
                         UserReason.WaitingForNodes,
                         "Every node accepts the login. In up to two minutes, the operator checks whether Elasticsearch"
                                 + " accepts the definition of " + ShortList.of(unchecked)));
     }
 
-    private static Finding noAnswer(String message) {
-        return Finding.waiting(UserReason.WaitingForCluster, message);
+    private static UserFinding noAnswer(String message) {
+        return UserFinding.waiting(UserReason.WaitingForCluster, message);
     }
 
     /** Kubernetes deletes the Secret of an earlier resource by itself. */
-    private Finding taken(Secret other) {
-        return new Finding(
+    private UserFinding taken(Secret other) {
+        return new UserFinding(
                 UserReason.NameTaken,
                 "Secret " + user.secretName()
                         + " already exists and is not owned by this ElasticUser. Delete it, or set"

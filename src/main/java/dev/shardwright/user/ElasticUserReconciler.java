@@ -97,7 +97,7 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
     private ClusterUsers usersOf(ResourceID cluster) {
         return new ClusterUsers(
                 cluster,
-                new ClusterUsers.Surroundings(
+                new ClusterUsers.Dependencies(
                         objects.orElseThrow(), realms::find, HttpSecurity::new, clock, Passwords::generate));
     }
 

@@ -37,18 +37,18 @@ final class Reports {
     private final InstantSource clock;
     private final Map<String, Failure> failures = new HashMap<>();
 
-    private record Failure(Finding finding, Instant since, Instant again) {}
+    private record Failure(UserFinding finding, Instant since, Instant again) {}
 
     Reports(UserObjects objects, InstantSource clock) {
         this.objects = objects;
         this.clock = clock;
     }
 
-    static Finding failure(String secret, KubernetesClientException e) {
+    static UserFinding failure(String secret, KubernetesClientException e) {
         String message = ApiErrors.failure("Secret " + secret, e).message();
         return Rejection.is(e)
-                ? Finding.stalled(UserReason.Rejected, "The API server refuses " + message)
-                : Finding.waiting(UserReason.ApiServerError, message);
+                ? UserFinding.stalled(UserReason.Rejected, "The API server refuses " + message)
+                : UserFinding.waiting(UserReason.ApiServerError, message);
     }
 
     void begin(List<ElasticUser> users) {
@@ -75,7 +75,7 @@ final class Reports {
             failures.remove(version(user));
             return report;
         } catch (KubernetesClientException e) {
-            Finding finding = failure(user.secretName(), e);
+            UserFinding finding = failure(user.secretName(), e);
             failures.put(
                     version(user),
                     new Failure(
@@ -87,7 +87,7 @@ final class Reports {
     }
 
     /** After a conflict or a short outage, the Secret still has what it had. */
-    private static UserReport report(ElasticUser user, Finding failure) {
+    private static UserReport report(ElasticUser user, UserFinding failure) {
         return !failure.stalled() && UserReport.wasReady(user)
                 ? new UserReport(Optional.empty(), Optional.of(failure), List.of())
                 : UserReport.notReady(failure);

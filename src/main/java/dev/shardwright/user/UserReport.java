@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * @param notReady why the application cannot use its Secret; empty if it can
  * @param work what is still to do, for example a rotation. A user can be ready meanwhile
  */
-record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<String> missingRoles) {
+record UserReport(Optional<UserFinding> notReady, Optional<UserFinding> work, List<String> missingRoles) {
     static final String READY = ConditionType.Ready.name();
     static final String STALLED = ConditionType.Stalled.name();
 
-    static UserReport notReady(Finding why) {
+    static UserReport notReady(UserFinding why) {
         return new UserReport(Optional.of(why), Optional.empty(), List.of());
     }
 
@@ -39,14 +39,14 @@ record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<Strin
     UserReport hibernated(String message) {
         boolean needsPerson = open().filter(finding -> finding.stalled() && finding.reason() != UserReason.NotAccepted)
                 .isPresent();
-        Finding why = Finding.waiting(ConnectionReason.ClusterHibernated, message);
+        UserFinding why = UserFinding.waiting(ConnectionReason.ClusterHibernated, message);
         return needsPerson ? this : new UserReport(Optional.of(why), Optional.empty(), missingRoles);
     }
 
     /** The finding for the conditions Reconciling and Stalled. */
-    Optional<Finding> open() {
-        List<Finding> all = Stream.concat(notReady.stream(), work.stream()).toList();
-        return all.stream().filter(Finding::stalled).findFirst().or(() -> all.stream()
+    Optional<UserFinding> open() {
+        List<UserFinding> all = Stream.concat(notReady.stream(), work.stream()).toList();
+        return all.stream().filter(UserFinding::stalled).findFirst().or(() -> all.stream()
                 .findFirst());
     }
 
@@ -64,10 +64,10 @@ record UserReport(Optional<Finding> notReady, Optional<Finding> work, List<Strin
     }
 
     private List<Condition> conditions(ElasticUser user, Instant now) {
-        Finding ready = notReady.orElseGet(() -> Finding.waiting(
+        UserFinding ready = notReady.orElseGet(() -> UserFinding.waiting(
                 UserReason.Available, "Every node accepts the login in the Secret " + user.secretName()));
         Condition result = Conditions.of(user, now, READY, ready.reason().status(), ready.reason(), ready.message());
-        List<StalledRule.Wait> waits = open().map(Finding::asWait).stream().toList();
+        List<StalledRule.Wait> waits = open().map(UserFinding::asWait).stream().toList();
         return StalledRule.withBoth(user, now, StalledRule.with(user, now, List.of(result), waits));
     }
 

@@ -11,7 +11,7 @@ public final class UserSpecCheck {
 
     /** @param cluster empty if it is not known: its grants are then not checked */
     public static Optional<SpecProblem> problem(ElasticUser user, Optional<ElasticCluster> cluster) {
-        Optional<Finding> refusal =
+        Optional<UserFinding> refusal =
                 cluster.isPresent() ? AdmissionRule.refusal(cluster.get(), user) : AdmissionRule.invalid(user);
         return refusal.map(found -> new SpecProblem(found.reason(), found.message()));
     }

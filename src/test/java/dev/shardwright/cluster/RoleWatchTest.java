@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.security.RoleChecks.Role;
 import dev.shardwright.elasticsearch.role.RoleState;

@@ -6,11 +6,12 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.KubernetesAction;
-import dev.shardwright.cluster.plan.NodePlan;
-import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.kubernetes.Labels;
@@ -218,7 +219,7 @@ public final class Scene {
     /** The plan when an earlier step of the reconcile has found that a Secret is missing. */
     public Plan planWithProblem(String message) {
         ElasticCluster wanted = wanted();
-        var problem = new dev.shardwright.cluster.plan.Problem(ConditionReason.SecretMissing, message);
+        var problem = new Problem(ConditionReason.SecretMissing, message);
         return Planner.plan(wanted, world(wanted).observe(), List.of(problem), Fixtures.NOW, Set.of());
     }
 

@@ -10,7 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;

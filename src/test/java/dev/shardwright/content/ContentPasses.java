@@ -161,7 +161,7 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
     }
 
     @Override
-    public String kubernetes() {
+    public String kubernetesClusterId() {
         return "here";
     }
 

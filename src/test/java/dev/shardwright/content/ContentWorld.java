@@ -229,7 +229,7 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     }
 
     @Override
-    public String kubernetes() {
+    public String kubernetesClusterId() {
         return kubernetes;
     }
 

@@ -19,7 +19,7 @@ class RefusalRuleTest {
         Change change = new Change(
                 Section.Indices.named("p"), Change.Action.Update, new Change.SetIndexSettings(Map.of()), false);
 
-        Finding problem = RefusalRule.problem(change, answer + advice);
+        ObjectFinding problem = RefusalRule.problem(change, answer + advice);
 
         assertThat(problem.reason()).isEqualTo(ContentReason.NeedsNewIndex);
         assertThat(problem.message()).isEqualTo(answer + IndexRule.WAY_OUT);

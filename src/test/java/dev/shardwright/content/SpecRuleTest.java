@@ -40,7 +40,7 @@ class SpecRuleTest {
     void refuses(String spec, ContentReason reason) {
         Declared declared = Declared.of(ContentWorld.spec(spec));
         assertThat(declared.bodies()).isEmpty();
-        assertThat(declared.invalid().values()).extracting(Finding::reason).containsExactly(reason);
+        assertThat(declared.invalid().values()).extracting(ObjectFinding::reason).containsExactly(reason);
     }
 
     @ParameterizedTest

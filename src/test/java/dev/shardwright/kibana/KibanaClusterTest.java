@@ -6,8 +6,8 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.connection.ExternalCluster;
 import dev.shardwright.elasticsearch.target.Target;
-import dev.shardwright.kibana.plan.Finding;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaFinding;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.resources.Connection;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -38,11 +38,11 @@ class KibanaClusterTest {
 
     @Test
     void passwordOfAnExternalClusterIsSentOnlyToTheUrlInItsSecret() {
-        assertThat(external("kb", "https://search.example.org:9200").login()).contains(new Login("kb", "secret"));
+        assertThat(external("kb", "https://search.example.org:9200").login()).contains(new KibanaLogin("kb", "secret"));
         KibanaCluster refused = external("kb", "https://elsewhere.example.org");
         assertThat(refused.login()).isEmpty();
         assertThat(refused.target()).isEmpty();
-        assertThat(refused.problem().map(Finding::reason)).contains(KibanaReason.SecretMissing);
+        assertThat(refused.problem().map(KibanaFinding::reason)).contains(KibanaReason.SecretMissing);
     }
 
     @Test

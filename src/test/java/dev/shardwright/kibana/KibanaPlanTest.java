@@ -14,7 +14,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kibana.KibanaConfiguration.Change;
 import dev.shardwright.kibana.KibanaConfiguration.Workload;
-import dev.shardwright.kibana.plan.Finding;
+import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kubernetes.KibanaNames;
@@ -93,7 +93,7 @@ class KibanaPlanTest {
         storeUser();
         answer = answer(OLD, false, Optional.empty());
         assertThat(configuration().findings())
-                .extracting(Finding::reason)
+                .extracting(KibanaFinding::reason)
                 .containsExactly(KibanaReason.WaitingForCluster);
         assertThat(configuration().wanted()).isEqualTo(Change.NONE);
     }
@@ -105,7 +105,7 @@ class KibanaPlanTest {
         ClusterEndpoint paused =
                 new ClusterEndpoint("ns/es", ACCESS.target().orElseThrow(), Optional.of("it is paused"));
         access = new KibanaCluster(new LinkState.Usable(paused), Optional.empty(), Optional.empty());
-        assertThat(configuration().findings()).extracting(Finding::message).containsExactly("it is paused");
+        assertThat(configuration().findings()).extracting(KibanaFinding::message).containsExactly("it is paused");
     }
 
     @Test
@@ -113,7 +113,7 @@ class KibanaPlanTest {
         storeUser();
         answer = answer(OLD, true, Optional.of(OLD));
         Change change = configuration().wanted();
-        assertThat(change.finding().map(Finding::reason)).contains(KibanaReason.KeysLost);
+        assertThat(change.finding().map(KibanaFinding::reason)).contains(KibanaReason.KeysLost);
         assertThat(change.keys()).isEmpty();
         assertThat(change.pods()).isEmpty();
     }
@@ -130,7 +130,7 @@ class KibanaPlanTest {
         Workload before = start();
         kibana = kibana("replicas: 3, secureSettings: [{secretName: missing}]");
         secrets.put("missing", Optional.empty());
-        assertThat(configuration().findings()).extracting(Finding::reason).containsExactly(KibanaReason.SecretMissing);
+        assertThat(configuration().findings()).extracting(KibanaFinding::reason).containsExactly(KibanaReason.SecretMissing);
         Workload after = workload(configuration().wanted());
         assertThat(after.deployment().getSpec().getTemplate())
                 .isEqualTo(before.deployment().getSpec().getTemplate());
@@ -161,7 +161,7 @@ class KibanaPlanTest {
         Change change = configuration().wanted();
         assertThat(change.snapshot().orElseThrow().getSpec().repositoryRef().name())
                 .isEqualTo("backups");
-        assertThat(change.finding().map(Finding::reason)).contains(KibanaReason.TakingSnapshot);
+        assertThat(change.finding().map(KibanaFinding::reason)).contains(KibanaReason.TakingSnapshot);
         assertThat(version(change)).contains(OLD);
         assertThat(configuration().fallback().snapshot()).isEmpty();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.preview.live.ClusterChanges;
 import dev.shardwright.preview.live.Findings;

@@ -25,7 +25,7 @@ class UnusableClusterTest {
     void saysThatTheCrdsAreNotInstalled() throws IOException {
         ResourceReport report = preview(404, "404 page not found").getFirst();
 
-        assertThat(report.problems()).extracting(Finding::reason).containsExactly("CrdMissing");
+        assertThat(report.problems()).extracting(PreviewFinding::reason).containsExactly("CrdMissing");
     }
 
     @Test

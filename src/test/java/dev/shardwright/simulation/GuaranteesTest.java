@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.cluster.Reconciliation;
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Index;

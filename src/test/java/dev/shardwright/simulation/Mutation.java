@@ -1,6 +1,6 @@
 package dev.shardwright.simulation;
 
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

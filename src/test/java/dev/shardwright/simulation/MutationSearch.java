@@ -2,7 +2,7 @@ package dev.shardwright.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

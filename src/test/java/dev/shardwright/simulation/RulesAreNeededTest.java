@@ -2,7 +2,7 @@ package dev.shardwright.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

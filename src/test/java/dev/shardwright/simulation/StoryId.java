@@ -1,6 +1,6 @@
 package dev.shardwright.simulation;
 
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Story;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.cluster.Fixtures;
-import dev.shardwright.cluster.security.Login;
+import dev.shardwright.cluster.security.RealmLogin;
 import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.AccountBuilder;
 import dev.shardwright.cluster.users.Accounts;
@@ -57,7 +57,7 @@ class AdmissionRuleTest {
             data/a   | roles: [a], secretName: es-transport-authority | InvalidSpec
             """)
     void decides(String key, String spec, String result) {
-        Map<String, Finding> refused =
+        Map<String, UserFinding> refused =
                 AdmissionRule.refused(CLUSTER, List.of(user(key, spec), user("data/good", "roles: [a]")), Map.of());
 
         assertThat(refused).doesNotContainKey("data_good");
@@ -70,7 +70,7 @@ class AdmissionRuleTest {
 
     @Test
     void aRefusalNamesOnlyRolesOfTheUser() {
-        Finding refusal = AdmissionRule.refused(CLUSTER, List.of(user("shop/a", "roles: [writer]")), Map.of())
+        UserFinding refusal = AdmissionRule.refused(CLUSTER, List.of(user("shop/a", "roles: [writer]")), Map.of())
                 .get("shop_a");
 
         assertThat(refusal.message())
@@ -111,7 +111,7 @@ class AdmissionRuleTest {
                 .mapToObj(i -> user("data/" + "u".repeat(60) + i, "roles: [" + roles + "]"))
                 .toList();
 
-        Map<String, Finding> refused = AdmissionRule.refused(CLUSTER, users, Map.of());
+        Map<String, UserFinding> refused = AdmissionRule.refused(CLUSTER, users, Map.of());
 
         assertThat(refused.values()).allMatch(finding -> finding.reason() == UserReason.TooManyUsers);
         assertThat((users.size() - refused.size()) * (roles.length() + 32 * 3 * 90))
@@ -129,7 +129,7 @@ class AdmissionRuleTest {
         Secret stored = Accounts.none("key").with(Optional.empty(), accounts).secret(CLUSTER);
 
         assertThat(Accounts.in(stored).orElseThrow().logins(CLUSTER))
-                .extracting(Login::name)
+                .extracting(RealmLogin::name)
                 .containsExactly("shardwright-user-shop_granted_1");
     }
 

@@ -1,6 +1,6 @@
 package dev.shardwright.user;
 
-import dev.shardwright.cluster.security.Login;
+import dev.shardwright.cluster.security.RealmLogin;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -63,7 +63,7 @@ final class FakeSecurity implements SecurityApi {
         void make(Runnable change);
     }
 
-    record Files(Map<String, Login> users, Map<String, String> roles) {}
+    record Files(Map<String, RealmLogin> users, Map<String, String> roles) {}
 
     record Key(KeyInfo info, String encoded, Set<String> privileges) {}
 
@@ -85,9 +85,9 @@ final class FakeSecurity implements SecurityApi {
     }
 
     /** The operator writes the Secret with the file realm. */
-    void store(List<Login> logins, Map<String, String> roles) {
+    void store(List<RealmLogin> logins, Map<String, String> roles) {
         Files files =
-                new Files(logins.stream().collect(Collectors.toMap(Login::name, login -> login)), Map.copyOf(roles));
+                new Files(logins.stream().collect(Collectors.toMap(RealmLogin::name, login -> login)), Map.copyOf(roles));
         if (!files.equals(history.lastEntry().getValue())) {
             history.put(clock.instant(), files);
         }
@@ -131,7 +131,7 @@ final class FakeSecurity implements SecurityApi {
         return history.floorEntry(clock.instant().minus(node.delay)).getValue();
     }
 
-    private Optional<Login> user(Node node, Authentication login) {
+    private Optional<RealmLogin> user(Node node, Authentication login) {
         Authentication.Basic basic = (Authentication.Basic) login;
         return Optional.ofNullable(loaded(node).users().get(basic.username()))
                 .filter(user -> user.password().orElseThrow().equals(basic.password()));

@@ -144,7 +144,7 @@ final class UserWorld {
         realm = Optional.empty();
         operator = new ClusterUsers(
                 CLUSTER,
-                new ClusterUsers.Surroundings(
+                new ClusterUsers.Dependencies(
                         objects, id -> realm, target -> security, () -> now, Passwords::generate));
         due = now;
     }

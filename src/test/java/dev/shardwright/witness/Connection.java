@@ -26,11 +26,11 @@ import org.apache.hc.core5.util.Timeout;
 final class Connection implements Http, AutoCloseable {
     private static final int TIMEOUT_SECONDS = 20;
 
-    private final Login login;
+    private final ClientLogin login;
     private final int port;
     private final CloseableHttpClient http;
 
-    Connection(Login login, int port) {
+    Connection(ClientLogin login, int port) {
         this.login = login;
         this.port = port;
         this.http = HttpClients.custom()

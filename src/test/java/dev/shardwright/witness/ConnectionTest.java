@@ -89,21 +89,21 @@ class ConnectionTest {
     @Test
     void showsClientCertificateOnlyIfItHasOne() throws IOException {
         String chain = leaf.pem() + intermediate.pem();
-        Login with = new Login(URI.create("https://" + HOST), "", StrictTls.context(root.pem(), chain, leaf.key()));
+        ClientLogin with = new ClientLogin(URI.create("https://" + HOST), "", StrictTls.context(root.pem(), chain, leaf.key()));
 
         assertThat(status(chain, with, true)).isEqualTo(200);
         assertThatThrownBy(() -> status(chain, login(HOST, root.pem()), true)).isInstanceOf(Objection.class);
     }
 
-    private static Login login(String host, String authorities) {
-        return new Login(URI.create("https://" + host), "", StrictTls.context(authorities, "", ""));
+    private static ClientLogin login(String host, String authorities) {
+        return new ClientLogin(URI.create("https://" + host), "", StrictTls.context(authorities, "", ""));
     }
 
-    private static int status(String served, Login login) throws IOException {
+    private static int status(String served, ClientLogin login) throws IOException {
         return status(served, login, false);
     }
 
-    private static int status(String served, Login login, boolean needsCertificate) throws IOException {
+    private static int status(String served, ClientLogin login, boolean needsCertificate) throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(StrictTls.context(root.pem(), served, leaf.key())) {
             @Override

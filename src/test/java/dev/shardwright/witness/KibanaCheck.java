@@ -5,7 +5,7 @@ final class KibanaCheck {
     private KibanaCheck() {}
 
     static void serves(Kubernetes kubernetes, PlainObject kibana) {
-        Login login = Login.ofKibana(kubernetes, kibana);
+        ClientLogin login = ClientLogin.ofKibana(kubernetes, kibana);
         boolean settled = kibana.says("Reconciling", "False") && kibana.says("Stalled", "False");
         boolean paused = kibana.at("/spec/paused").asBoolean();
         String stated = kibana.text("/status/version");

@@ -19,12 +19,12 @@ final class Service {
     private static final Pattern IN_KUBERNETES = Pattern.compile("([^.]+)[.]([^.]+)[.]svc([.].*)?");
 
     private final Kubernetes kubernetes;
-    private final Login login;
+    private final ClientLogin login;
     private final List<Endpoint> endpoints;
 
     private record Endpoint(String namespace, String pod, int port) {}
 
-    private Service(Kubernetes kubernetes, Login login, List<Endpoint> endpoints) {
+    private Service(Kubernetes kubernetes, ClientLogin login, List<Endpoint> endpoints) {
         this.kubernetes = kubernetes;
         this.login = login;
         this.endpoints = endpoints;
@@ -32,7 +32,7 @@ final class Service {
 
     /** The Service of a cluster, for the user elastic. */
     static Service of(Kubernetes kubernetes, PlainObject cluster) {
-        return of(kubernetes, Login.ofElastic(kubernetes, cluster), cluster.namespace(), cluster.name() + "-http");
+        return of(kubernetes, ClientLogin.ofElastic(kubernetes, cluster), cluster.namespace(), cluster.name() + "-http");
     }
 
     /** The Service in the Secret of an ElasticUser, for its login. */
@@ -40,11 +40,11 @@ final class Service {
         PlainObject cluster = kubernetes.clusterOf(user);
         PlainObject secret = kubernetes.get(
                 "Secret", user.namespace(), user.at("/spec/secretName").asText(user.name()));
-        return of(kubernetes, Login.ofApplication(secret), cluster.namespace(), cluster.name() + "-http");
+        return of(kubernetes, ClientLogin.ofApplication(secret), cluster.namespace(), cluster.name() + "-http");
     }
 
     /** A host that is not the full name of a Service is in the user's own DNS, and leads to the given Service. */
-    static Service of(Kubernetes kubernetes, Login login, String namespace, String name) {
+    static Service of(Kubernetes kubernetes, ClientLogin login, String namespace, String name) {
         Matcher host = IN_KUBERNETES.matcher(login.url().getHost());
         if (host.matches()) {
             PlainObject service = kubernetes.get("Service", host.group(2), host.group(1));

@@ -41,10 +41,10 @@ public final class SourceCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Source source;
     private final SourceOwner owner;
-    private Login login;
+    private ElasticLogin login;
     private List<String> volumes = List.of();
 
-    private record Login(String password, String authority) {}
+    private record ElasticLogin(String password, String authority) {}
 
     private SourceCluster(TestNamespace namespace, Source source, int nodes) {
         this.namespace = namespace;
@@ -73,23 +73,23 @@ public final class SourceCluster implements AutoCloseable {
         return cluster;
     }
 
-    private Login currentLogin() {
+    private ElasticLogin currentLogin() {
         return switch (source) {
             case ECK ->
-                new Login(
+                new ElasticLogin(
                         awaitSecret("shop-es-elastic-user", "elastic"),
                         awaitSecret("shop-es-http-certs-public", "ca.crt"));
             case ELASTIC_CHART ->
-                new Login(
+                new ElasticLogin(
                         awaitSecret("elasticsearch-master-credentials", "password"),
                         awaitSecret("elasticsearch-master-certs", "ca.crt"));
-            case BITNAMI -> new Login("", "");
+            case BITNAMI -> new ElasticLogin("", "");
         };
     }
 
     /** Asserts that a client which starts now finds the same password and authority in the old Secrets. */
     public void assertLoginStays() {
-        Login now = currentLogin();
+        ElasticLogin now = currentLogin();
         assertThat(now.password()).isEqualTo(login.password());
         assertThat(now.authority()).contains(login.authority().strip());
     }

@@ -27,7 +27,7 @@ class EckTakeoverTest {
         TestNamespace namespace = namespaces.openFor(Source.ECK, "from-eck");
         try (SourceCluster old = SourceCluster.start(namespace, Source.ECK)) {
             ClusterInService before = ClusterInService.of(old);
-            Surroundings surroundings = Surroundings.of(before);
+            SourceClients surroundings = SourceClients.of(before);
             OwnKey ownKey = OwnKey.create(before, "elastic", old.password());
             TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
             TakeoverProcess.Result refused = new TakeoverProcess(namespace).run();

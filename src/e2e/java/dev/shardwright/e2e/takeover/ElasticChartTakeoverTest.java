@@ -32,7 +32,7 @@ class ElasticChartTakeoverTest {
                 api.send("POST", "/_security/user/kibana_system/_password", "{\"password\": \"" + PASSWORD + "\"}");
             }
             ClusterInService before = ClusterInService.of(old);
-            Surroundings surroundings = Surroundings.of(before);
+            SourceClients surroundings = SourceClients.of(before);
             TakeoverProcess takeover = new TakeoverProcess(namespace, "--without-snapshot", "--accept-changes");
             // The chart writes a new password into its Secret, and the nodes keep the old one.
             old.upgradeRelease();

@@ -2,7 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.PoolTarget;
+import dev.shardwright.cluster.plan.nodes.PoolTarget;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.KubernetesApi;

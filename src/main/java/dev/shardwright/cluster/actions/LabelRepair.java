@@ -4,7 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.PoolSizes;
+import dev.shardwright.cluster.plan.nodes.PoolSizes;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;

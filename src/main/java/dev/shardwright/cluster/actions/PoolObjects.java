@@ -5,7 +5,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.Takeover;
 import dev.shardwright.cluster.actions.ClusterObjects.OwnerSpec;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.PoolTarget;
+import dev.shardwright.cluster.plan.nodes.PoolTarget;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.PoolStatefulSet;

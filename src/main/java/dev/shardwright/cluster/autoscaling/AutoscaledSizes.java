@@ -6,7 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
-import dev.shardwright.cluster.plan.PoolSizes;
+import dev.shardwright.cluster.plan.nodes.PoolSizes;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;

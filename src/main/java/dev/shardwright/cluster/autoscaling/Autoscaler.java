@@ -8,10 +8,9 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.UsableFacts;
+import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -125,7 +124,7 @@ public final class Autoscaler {
     /** Without a new measurement the entry does not change; a failed measurement is reported. */
     private static AutoscalingStatus withoutMeasurement(ScalingContext q) {
         boolean failed = q.seen().elasticsearch().pollFailure().isPresent()
-                && !q.seen().elasticsearch().isShortOutage(q.now(), Planner.GRACE_PERIOD);
+                && !q.seen().elasticsearch().isShortOutage(q.now(), UsableFacts.SHORT_OUTAGE);
         Optional<AutoscalingStatus> before = q.recorded().filter(b -> !failed && !ScaleReason.Suspended.isOf(b));
         return before.orElseGet(() -> entry(
                 q,

@@ -2,7 +2,7 @@ package dev.shardwright.cluster.autoscaling;
 
 import dev.shardwright.api.Autoscaling;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
-import dev.shardwright.cluster.plan.ShardSizes;
+import dev.shardwright.cluster.plan.context.ShardSizes;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.util.List;

@@ -50,9 +50,9 @@ final class DetailsReader {
 
     private record Sizes(ShardTable shards, Map<String, NodeDisk> disks) {}
 
-    private record Place(String index, int shard, boolean primary, Optional<String> node) {
-        static Place of(ShardCopy copy) {
-            return new Place(copy.index(), copy.shard(), copy.primary(), copy.node());
+    private record CopyLocation(String index, int shard, boolean primary, Optional<String> node) {
+        static CopyLocation of(ShardCopy copy) {
+            return new CopyLocation(copy.index(), copy.shard(), copy.primary(), copy.node());
         }
     }
 
@@ -135,10 +135,10 @@ final class DetailsReader {
     }
 
     private static ShardTable sized(ShardTable shards, List<ShardCopy> answers) {
-        Map<Place, Optional<Long>> sizes = HashMap.newHashMap(answers.size());
-        answers.forEach(copy -> sizes.put(Place.of(copy), copy.bytes()));
+        Map<CopyLocation, Optional<Long>> sizes = HashMap.newHashMap(answers.size());
+        answers.forEach(copy -> sizes.put(CopyLocation.of(copy), copy.bytes()));
         return new ShardTable(shards.all().stream()
-                .map(copy -> copy.withBytes(sizes.getOrDefault(Place.of(copy), Optional.empty())))
+                .map(copy -> copy.withBytes(sizes.getOrDefault(CopyLocation.of(copy), Optional.empty())))
                 .toList());
     }
 

@@ -21,6 +21,11 @@ public final class VolumeClaims {
         return claim.getMetadata().getDeletionTimestamp() != null;
     }
 
+    /** Whether a claim was deleted, and its volume holds data of the cluster. */
+    public static boolean isDeletedWithData(PersistentVolumeClaim claim) {
+        return isDeleted(claim) && isLabelled(claim);
+    }
+
     /**
      * Whether a claim still has the label from an earlier operator version that Argo CD uses to track it. If a user has
      * set the label again, the operator does not change it.

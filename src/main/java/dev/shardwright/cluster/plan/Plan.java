@@ -5,8 +5,22 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.Trials;
+import dev.shardwright.cluster.plan.nodes.EvictionRule;
+import dev.shardwright.cluster.plan.nodes.NodeInventory;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.nodes.PoolTarget;
+import dev.shardwright.cluster.plan.nodes.SecureSettingsReload;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.plan.steps.MoveRegistration;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
+import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +129,20 @@ public record Plan(
     /** Whether a rule may need to know if shards have room on other nodes. */
     public boolean needsSizes() {
         return nodes.stream().map(NodePlan::view).anyMatch(NodeView::mayBeDrained);
+    }
+
+    /** The pods whose nodes must reload the secure settings now: members of the cluster that no other step changes. */
+    public List<Pod> podsToReload(Observation seen) {
+        Optional<SecureSettingsChange> change = seen.secureSettingsChange();
+        if (change.isEmpty() || !mayAct) {
+            return List.of();
+        }
+        return nodes.stream()
+                .filter(n -> n.intent() == NodePlanStatus.Intent.Keep)
+                .filter(n -> n.state() == NodeCondition.State.Member || n.state() == NodeCondition.State.Unready)
+                .flatMap(n -> n.view().pod().stream())
+                .filter(pod -> !SecureSettingsReload.has(pod, change.get()))
+                .toList();
     }
 
     /** The times at which the same observation leads to another plan, because a limit is exceeded; also past ones. */

@@ -7,9 +7,39 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapRule;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.Trials;
+import dev.shardwright.cluster.plan.context.VoteMarks;
+import dev.shardwright.cluster.plan.nodes.EvictionRule;
+import dev.shardwright.cluster.plan.nodes.NodeInventory;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.nodes.NodePlanner;
+import dev.shardwright.cluster.plan.nodes.PoolSizes;
+import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
+import dev.shardwright.cluster.plan.objects.KubernetesActionPlanner;
+import dev.shardwright.cluster.plan.objects.MetadataPlanner;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.DamageRule;
+import dev.shardwright.cluster.plan.rules.DeletedVolumes;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.rules.TrialPlanner;
+import dev.shardwright.cluster.plan.spec.SpecRule;
+import dev.shardwright.cluster.plan.spec.UpgradeRule;
+import dev.shardwright.cluster.plan.steps.DrainPlanner;
+import dev.shardwright.cluster.plan.steps.MoveRegistration;
+import dev.shardwright.cluster.plan.steps.ShutdownPlanner;
+import dev.shardwright.cluster.plan.steps.VotePlanner;
+import dev.shardwright.cluster.plan.volumes.ClaimPlanner;
+import dev.shardwright.cluster.plan.volumes.LostVolumeRule;
+import dev.shardwright.cluster.plan.volumes.RequestedVolumeRule;
+import dev.shardwright.cluster.plan.volumes.VolumeAttributes;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +50,6 @@ import java.util.stream.Stream;
 
 /** Creates the plan from the spec, an observation and the time. It has no side effects and no other input. */
 public final class Planner {
-    /**
-     * For this time, a missing answer of Elasticsearch is treated as a short interruption in messages and in
-     * PodDisruptionBudgets. No other decision uses it.
-     */
-    public static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
-
     private Planner() {}
 
     public static Plan plan(ElasticCluster cluster, Observation seen, Instant now) {
@@ -125,7 +149,7 @@ public final class Planner {
     private static boolean nothingLeftBehind(PlanContext s) {
         return s.facts().isPresent()
                 && s.details().sized()
-                && VotePlanner.marks(s).isEmpty()
+                && VoteMarks.byNode(s).isEmpty()
                 && s.details().settings().draining().isEmpty()
                 && ShutdownPlanner.ours(s).isEmpty();
     }
@@ -144,7 +168,7 @@ public final class Planner {
                 .collect(Collectors.toSet());
     }
 
-    static Set<NodeRule> ignored(ElasticCluster cluster, Set<NodeRule> off) {
+    public static Set<NodeRule> ignored(ElasticCluster cluster, Set<NodeRule> off) {
         Stream<NodeRule> inSpec = cluster.getSpec().update().ignoreRules().stream()
                 .filter(rule -> rule != OverridableRule.UpgradeBlocked) // of no single node, see UpgradeRule
                 .map(rule -> NodeRule.valueOf(rule.name()));

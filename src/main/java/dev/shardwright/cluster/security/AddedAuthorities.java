@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.shardwright.api.CaRef;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateBundle;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.secrets.SecretText;

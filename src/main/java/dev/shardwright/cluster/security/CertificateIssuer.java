@@ -5,7 +5,7 @@ import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateAuthority.AuthorityExpiredException;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.Names;
 import java.time.Instant;
 import java.util.Optional;

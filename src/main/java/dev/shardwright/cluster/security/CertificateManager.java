@@ -7,7 +7,7 @@ import dev.shardwright.api.HttpTls;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.RotationContext.Leaf;
 import dev.shardwright.kubernetes.ClusterDomain;
 import dev.shardwright.kubernetes.Names;

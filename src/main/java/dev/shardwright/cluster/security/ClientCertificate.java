@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.certificates.LeafRequest;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.CertificateStatus;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
@@ -76,7 +76,7 @@ public record Credentials(
     }
 
     /** The stored realm in which ElasticUsers have no more than these logins; empty if that changes nothing. */
-    public Optional<Secret> realmWithoutRevoked(ElasticCluster cluster, List<Login> valid) {
+    public Optional<Secret> realmWithoutRevoked(ElasticCluster cluster, List<RealmLogin> valid) {
         Optional<Secret> realm = stored.apply(
                         Names.fileRealm(cluster.getMetadata().getName()))
                 .filter(secret -> Ownership.isOurs(cluster, secret));

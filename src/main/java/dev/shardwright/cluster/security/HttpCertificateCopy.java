@@ -6,7 +6,7 @@ import dev.shardwright.certificates.CertificateInfo;
 import dev.shardwright.certificates.ServerChain;
 import dev.shardwright.certificates.ServerChain.Flaw;
 import dev.shardwright.certificates.SuppliedCertificate;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.secrets.SecretText;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;

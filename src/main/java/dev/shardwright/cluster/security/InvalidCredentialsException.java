@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 
 /** A user or role in the spec is not valid. The message has the name of the field and contains no secret. */
 final class InvalidCredentialsException extends Exception {

@@ -54,15 +54,15 @@ public final class KibanaLogins {
      *
      * @param secrets the Secrets of the namespace, by name
      */
-    public static List<Login> of(Kibana kibana, Function<String, Optional<Secret>> secrets) {
+    public static List<RealmLogin> of(Kibana kibana, Function<String, Optional<Secret>> secrets) {
         String secret = KibanaNames.user(kibana);
         Map<String, String> passwords = in(kibana, secrets.apply(secret));
-        List<Login> logins = new ArrayList<>();
-        passwords.forEach((user, password) -> logins.add(Login.of(secret, user, password, ROLES, false)));
+        List<RealmLogin> logins = new ArrayList<>();
+        passwords.forEach((user, password) -> logins.add(RealmLogin.of(secret, user, password, ROLES, false)));
         if (passwords.isEmpty() || Conditions.isTrue(kibana, "Reconciling")) {
             KibanaNames.users(kibana.getMetadata().getName()).stream()
                     .filter(user -> !passwords.containsKey(user))
-                    .forEach(user -> logins.add(Login.kept(secret, user, ROLES)));
+                    .forEach(user -> logins.add(RealmLogin.kept(secret, user, ROLES)));
         }
         return logins;
     }

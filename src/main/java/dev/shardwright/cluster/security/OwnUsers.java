@@ -87,13 +87,13 @@ final class OwnUsers {
     }
 
     /** The user in one of these Secrets. The source and the strength of a password that was stored before are unknown. */
-    Login login(Secret secret, List<String> roles) {
+    RealmLogin login(Secret secret, List<String> roles) {
         String user = SecretData.text(Optional.of(secret), USERNAME).orElseThrow();
         String password = SecretData.text(Optional.of(secret), PASSWORD).orElseThrow();
-        return Login.of(secret.getMetadata().getName(), user, password, roles, made.contains(password));
+        return RealmLogin.of(secret.getMetadata().getName(), user, password, roles, made.contains(password));
     }
 
-    List<Login> logins(RoleChecks checks) {
+    List<RealmLogin> logins(RoleChecks checks) {
         return checks.logins(
                 Names.operatorUser(name), operator.computeIfAbsent(RoleChecks.PASSWORD, key -> Passwords.generate()));
     }

@@ -6,11 +6,11 @@ import java.util.Set;
 /**
  * What resources of other kinds add to the file realm of their cluster.
  *
- * @param logins further users, in an order that is the same in each reconcile. One that has a {@link Login#problem}, or
+ * @param logins further users, in an order that is the same in each reconcile. One that has a {@link RealmLogin#problem}, or
  *     the name of a user in the spec or earlier in this list, is left out and affects nothing else
  * @param operatorRoles the further roles of the operator's own user
  */
-public record RealmAdditions(List<Login> logins, Set<OperatorRole> operatorRoles) {
+public record RealmAdditions(List<RealmLogin> logins, Set<OperatorRole> operatorRoles) {
     public static final RealmAdditions NONE = new RealmAdditions(List.of(), Set.of());
 
     public RealmAdditions {

@@ -107,9 +107,9 @@ final class RealmSecret {
      * @param hashed the users of which only a hash is known
      * @throws InvalidCredentialsException if a user or a role is not valid
      */
-    Secret with(List<Login> own, List<Login> added, List<RealmUser> hashed, List<RoleDocument> roles)
+    Secret with(List<RealmLogin> own, List<RealmLogin> added, List<RealmUser> hashed, List<RoleDocument> roles)
             throws InvalidCredentialsException {
-        List<Login> logins = Stream.concat(own.stream(), added.stream()).toList();
+        List<RealmLogin> logins = Stream.concat(own.stream(), added.stream()).toList();
         String hashedText =
                 hashed.stream().map(user -> user + user.passwordHash()).collect(Collectors.joining());
         String sources = digest.of(text(logins) + hashedText + "\n" + roles);
@@ -139,12 +139,12 @@ final class RealmSecret {
      *
      * @param valid the logins of all ElasticUsers
      */
-    Optional<Secret> withoutRevoked(List<Login> valid) {
+    Optional<Secret> withoutRevoked(List<RealmLogin> valid) {
         Map<String, List<String>> kept = valid.stream()
                 .filter(login -> login.password()
                         .flatMap(password -> hashes.current(login.name(), password))
                         .isPresent())
-                .collect(Collectors.toMap(Login::name, Login::roles, (first, second) -> first));
+                .collect(Collectors.toMap(RealmLogin::name, RealmLogin::roles, (first, second) -> first));
         Map<String, String> files = new TreeMap<>(before);
         files.put(USERS, linesOf(USERS, (user, hash) -> isOther(user) || kept.containsKey(user) ? hash : ""));
         files.put(USERS_ROLES, linesOf(USERS_ROLES, (role, users) -> Stream.of(users.split(",", -1))
@@ -185,7 +185,7 @@ final class RealmSecret {
     }
 
     /** Stored realms have the digest of this text. With another format, an upgrade of the operator writes all of them. */
-    private String text(List<Login> logins) {
+    private String text(List<RealmLogin> logins) {
         Map<String, String> kept = new TreeMap<>();
         logins.stream().filter(login -> login.password().isEmpty()).forEach(login -> hashes.stored(login.name())
                 .ifPresent(hash -> kept.put(login.name(), hash + login.roles())));
@@ -197,10 +197,10 @@ final class RealmSecret {
                 + (kept.isEmpty() ? "" : kept.toString());
     }
 
-    private Map<String, String> render(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> roles)
+    private Map<String, String> render(List<RealmLogin> logins, List<RealmUser> hashed, List<RoleDocument> roles)
             throws InvalidCredentialsException {
         List<RealmUser> users = new ArrayList<>(hashed);
-        for (Login login : logins) {
+        for (RealmLogin login : logins) {
             hash(login).ifPresent(hash -> users.add(new RealmUser(login.name(), hash, login.roles())));
         }
         try {
@@ -221,7 +221,7 @@ final class RealmSecret {
     }
 
     /** A password that is in use stays valid, even if a new one like it would be refused. */
-    private Optional<String> hash(Login login) throws InvalidCredentialsException {
+    private Optional<String> hash(RealmLogin login) throws InvalidCredentialsException {
         if (login.password().isEmpty()) {
             return hashes.stored(login.name());
         }

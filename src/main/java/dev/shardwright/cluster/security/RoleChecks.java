@@ -112,11 +112,11 @@ public record RoleChecks(List<Role> roles) {
     }
 
     /** The users of the realm for these checks. None of them is a superuser. */
-    List<Login> logins(String secret, String password) {
-        List<Login> logins = new ArrayList<>(List.of(Login.of(secret, USER, password, List.of(ROLE), true)));
+    List<RealmLogin> logins(String secret, String password) {
+        List<RealmLogin> logins = new ArrayList<>(List.of(RealmLogin.of(secret, USER, password, List.of(ROLE), true)));
         roles.stream()
                 .filter(role -> canBeMissing(role.name()))
-                .forEach(role -> logins.add(Login.of(secret, role.checkUser(), password, List.of(role.name()), true)));
+                .forEach(role -> logins.add(RealmLogin.of(secret, role.checkUser(), password, List.of(role.name()), true)));
         return logins;
     }
 

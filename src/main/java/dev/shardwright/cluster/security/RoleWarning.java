@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.RoleChecks.Definition;
 import dev.shardwright.cluster.security.RoleChecks.Role;
 import dev.shardwright.elasticsearch.role.RoleState;

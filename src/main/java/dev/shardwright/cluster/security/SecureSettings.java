@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecureSettingsRef;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.OwnedSettings;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param hashed the users of which only a hash is known
  * @param assignments which Secret gives which role to which of these users
  */
-record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> roles, List<Assignment> assignments) {
+record SpecUsers(List<RealmLogin> logins, List<RealmUser> hashed, List<RoleDocument> roles, List<Assignment> assignments) {
     private static final String RESERVED_PREFIX = "shardwright-";
 
     record Assignment(String role, String user, String secret) {}
@@ -48,7 +48,7 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
         }
         Map<String, List<Member>> members = members(files);
         List<Assignment> assignments = new ArrayList<>();
-        List<Login> logins = new ArrayList<>();
+        List<RealmLogin> logins = new ArrayList<>();
         for (SecretRef ref : auth.users()) {
             Optional<Secret> secret = secrets.apply(ref.secretName());
             String user = userIn(ref.secretName(), secret);
@@ -57,7 +57,7 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
                     .forEach(role -> given.add(new Assignment(role, user, ref.secretName())));
             given.addAll(assignments(members, user));
             assignments.addAll(given);
-            logins.add(Login.of(ref.secretName(), user, text(secret, "password"), roles(given), false));
+            logins.add(RealmLogin.of(ref.secretName(), user, text(secret, "password"), roles(given), false));
         }
         List<RealmUser> hashed = new ArrayList<>();
         for (UserFile.User user : distinctUsers(files, logins)) {
@@ -72,7 +72,7 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
     }
 
     Set<String> names() {
-        return Stream.concat(logins.stream().map(Login::name), hashed.stream().map(RealmUser::name))
+        return Stream.concat(logins.stream().map(RealmLogin::name), hashed.stream().map(RealmUser::name))
                 .collect(Collectors.toSet());
     }
 
@@ -133,7 +133,7 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
     }
 
     /** The same line can be in several files. With two different hashes, one password would not work. */
-    private static List<UserFile.User> distinctUsers(List<UserFile> files, List<Login> logins)
+    private static List<UserFile.User> distinctUsers(List<UserFile> files, List<RealmLogin> logins)
             throws InvalidCredentialsException {
         Map<String, String> withPassword = new HashMap<>();
         logins.forEach(login -> withPassword.put(login.name(), login.secret()));
@@ -159,7 +159,7 @@ record SpecUsers(List<Login> logins, List<RealmUser> hashed, List<RoleDocument> 
         return List.copyOf(users.values());
     }
 
-    private static InvalidCredentialsException reserved(UserFile.Place place) {
+    private static InvalidCredentialsException reserved(UserFile.EntryLocation place) {
         return place.invalid("user names that begin with " + RESERVED_PREFIX + " are reserved: use another name");
     }
 

@@ -7,7 +7,7 @@ import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.LeafRequest;
 import dev.shardwright.certificates.ServerChain.Flaw;
 import dev.shardwright.certificates.SuppliedAuthority;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.secrets.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;

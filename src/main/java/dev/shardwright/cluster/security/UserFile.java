@@ -16,7 +16,7 @@ record UserFile(List<User> users, List<Member> members) {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** A line of users. */
-    record User(Place place, String name, String hash) {
+    record User(EntryLocation place, String name, String hash) {
         /** Without the hash, because this text may be written to a log. */
         @Override
         public String toString() {
@@ -25,10 +25,10 @@ record UserFile(List<User> users, List<Member> members) {
     }
 
     /** One user in a line of users_roles. */
-    record Member(Place place, String role, String user) {}
+    record Member(EntryLocation place, String role, String user) {}
 
     /** Where an entry is. The first line has the number 1. */
-    record Place(String secret, String key, int line) {
+    record EntryLocation(String secret, String key, int line) {
         InvalidCredentialsException invalid(String problem) {
             return new InvalidCredentialsException("spec.auth.userFiles: " + describe() + ": " + problem);
         }
@@ -38,7 +38,7 @@ record UserFile(List<User> users, List<Member> members) {
         }
     }
 
-    private record Line(Place place, String name, String value) {}
+    private record Line(EntryLocation place, String name, String value) {}
 
     /**
      * Reads both files.
@@ -88,7 +88,7 @@ record UserFile(List<User> users, List<Member> members) {
             if (all.get(i).isEmpty() || all.get(i).startsWith("#")) {
                 continue;
             }
-            Place place = new Place(secret, key, i + 1);
+            EntryLocation place = new EntryLocation(secret, key, i + 1);
             String[] parts = all.get(i).split(":", 2);
             if (parts.length < 2) {
                 throw place.invalid("there is no colon. Write " + format + ", or begin a comment with #");
@@ -98,7 +98,7 @@ record UserFile(List<User> users, List<Member> members) {
         return lines;
     }
 
-    private static void check(Place place, String what, String name) throws InvalidCredentialsException {
+    private static void check(EntryLocation place, String what, String name) throws InvalidCredentialsException {
         Optional<String> problem = RealmNames.problem(name);
         if (problem.isPresent()) {
             throw place.invalid(what + " " + problem.get());

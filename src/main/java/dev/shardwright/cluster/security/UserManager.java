@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.FileRealm.RoleDocument;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -53,11 +53,11 @@ final class UserManager {
         Optional<SecretRef> supplied =
                 Optional.ofNullable(cluster.getSpec().auth().elasticUser());
         Optional<Secret> generated = supplied.isPresent() ? Optional.empty() : Optional.of(own.elastic());
-        Login elastic = generated
+        RealmLogin elastic = generated
                 .map(secret -> own.login(secret, SUPERUSER))
                 .orElseGet(() -> suppliedElastic(supplied.orElseThrow().secretName(), running));
         Optional<Secret> probe = own.probe(running);
-        List<Login> logins = new ArrayList<>(List.of(elastic, own.login(own.operator(), operatorRoles())));
+        List<RealmLogin> logins = new ArrayList<>(List.of(elastic, own.login(own.operator(), operatorRoles())));
         probe.ifPresent(secret -> logins.add(own.login(secret, List.of(FileRealm.PROBE_ROLE))));
         Optional<Secret> files = files(logins);
 
@@ -74,10 +74,10 @@ final class UserManager {
     }
 
     /** Without a valid password, a new cluster waits, and an existing one keeps what it has. */
-    private Login suppliedElastic(String secret, Set<String> running) {
+    private RealmLogin suppliedElastic(String secret, Set<String> running) {
         try {
             String password = ElasticPassword.in(cluster, userSecrets.apply(secret));
-            return Login.of(secret, Credentials.ELASTIC_USER, password, SUPERUSER, false);
+            return RealmLogin.of(secret, Credentials.ELASTIC_USER, password, SUPERUSER, false);
         } catch (InvalidCredentialsException e) {
             ConditionReason reason = e.problem().reason();
             if (realm.has(Credentials.ELASTIC_USER)) {
@@ -89,12 +89,12 @@ final class UserManager {
                 problems.add(new Problem(
                         missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec, e.getMessage()));
             }
-            return Login.kept(secret, Credentials.ELASTIC_USER, SUPERUSER);
+            return RealmLogin.kept(secret, Credentials.ELASTIC_USER, SUPERUSER);
         }
     }
 
     /** The Secret of the realm; empty if the stored one must stay as it is. */
-    private Optional<Secret> files(List<Login> ownLogins) {
+    private Optional<Secret> files(List<RealmLogin> ownLogins) {
         try {
             SpecUsers spec = SpecUsers.of(cluster.getSpec().auth(), userSecrets);
             return Optional.of(files(ownLogins, spec, RoleChecks.of(spec)));
@@ -105,7 +105,7 @@ final class UserManager {
     }
 
     /** While the spec is not valid, its users stay as they are stored. Access that others have lost must still end. */
-    private Optional<Secret> withStoredUsers(List<Login> ownLogins) {
+    private Optional<Secret> withStoredUsers(List<RealmLogin> ownLogins) {
         try {
             return Optional.of(files(ownLogins, realm.usersOfSpec(), new RoleChecks(List.of())))
                     .filter(realm::differsFrom);
@@ -114,8 +114,8 @@ final class UserManager {
         }
     }
 
-    private Secret files(List<Login> ownLogins, SpecUsers spec, RoleChecks checks) throws InvalidCredentialsException {
-        List<Login> logins = new ArrayList<>(ownLogins);
+    private Secret files(List<RealmLogin> ownLogins, SpecUsers spec, RoleChecks checks) throws InvalidCredentialsException {
+        List<RealmLogin> logins = new ArrayList<>(ownLogins);
         logins.addAll(spec.logins());
         List<RoleDocument> roles = new ArrayList<>(RoleFile.definitions(additions.operatorRoles()));
         Set<String> names = new HashSet<>(spec.names());
@@ -124,7 +124,7 @@ final class UserManager {
             own.logins(checks).stream().filter(login -> names.add(login.name())).forEach(logins::add);
         }
         roles.addAll(spec.roles());
-        List<Login> further = additions.logins().stream()
+        List<RealmLogin> further = additions.logins().stream()
                 .filter(login -> login.problem().isEmpty() && names.add(login.name()))
                 .toList();
         return realm.with(logins, further, spec.hashed(), roles);

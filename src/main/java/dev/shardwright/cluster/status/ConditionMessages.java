@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.kubernetes.ShortList;

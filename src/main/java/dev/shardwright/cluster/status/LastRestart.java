@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.RestartStatus;
-import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.resources.ChangedField;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.ShortList;

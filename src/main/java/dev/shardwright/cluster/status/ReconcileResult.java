@@ -11,16 +11,16 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.BootstrapView;
-import dev.shardwright.cluster.plan.FailedStep;
-import dev.shardwright.cluster.plan.MasterMajority;
-import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.Problem;
-import dev.shardwright.cluster.plan.SpecComparison;
-import dev.shardwright.cluster.plan.VolumeAttributes;
-import dev.shardwright.cluster.plan.VolumeSizes;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import dev.shardwright.cluster.plan.checks.FailedStep;
+import dev.shardwright.cluster.plan.checks.MasterMajority;
+import dev.shardwright.cluster.plan.checks.SpecComparison;
+import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.volumes.VolumeAttributes;
+import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Timestamps;
@@ -184,7 +184,7 @@ public record ReconcileResult(
 
     /** Whether Elasticsearch stopped answering only a moment ago. The last state is then still reported. */
     public boolean isShortOutage() {
-        return seen.elasticsearch().isShortOutage(now, Planner.GRACE_PERIOD);
+        return seen.elasticsearch().isShortOutage(now, UsableFacts.SHORT_OUTAGE);
     }
 
     /** The nodes in the spec that are not members of the cluster. */

@@ -9,14 +9,14 @@ import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.plan.FailedStep;
-import dev.shardwright.cluster.plan.MasterMajority;
-import dev.shardwright.cluster.plan.NodePlan;
-import dev.shardwright.cluster.plan.NodeRule;
-import dev.shardwright.cluster.plan.Problem;
-import dev.shardwright.cluster.plan.ReplicaReturnRule;
-import dev.shardwright.cluster.plan.VolumeReplacement;
-import dev.shardwright.cluster.plan.VolumeSizes;
+import dev.shardwright.cluster.plan.checks.FailedStep;
+import dev.shardwright.cluster.plan.checks.MasterMajority;
+import dev.shardwright.cluster.plan.checks.RefusedRestart;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -158,7 +158,7 @@ final class StalledCondition {
                 .or(() -> report.facts()
                         .flatMap(Known::details)
                         .flatMap(details ->
-                                ReplicaReturnRule.refusal(report.plan().nodes(), details)))
+                                RefusedRestart.problem(report.plan().nodes(), details)))
                 .or(() -> VolumeSizes.shrunk(
                         report.cluster(), report.seen(), report.plan().nodes()))
                 .or(() -> report.volumeAttributes().problem())

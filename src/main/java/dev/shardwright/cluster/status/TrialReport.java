@@ -4,7 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.Advice;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

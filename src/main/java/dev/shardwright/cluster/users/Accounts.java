@@ -9,7 +9,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.cluster.security.Login;
+import dev.shardwright.cluster.security.RealmLogin;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.secrets.SecretData;
@@ -113,15 +113,15 @@ public record Accounts(
      * The users for the file realm. The grants are checked here too, so that a withdrawn one needs only the reconcile of the
      * cluster.
      */
-    public List<Login> logins(ElasticCluster cluster) {
+    public List<RealmLogin> logins(ElasticCluster cluster) {
         String secret = UserNames.accounts(cluster.getMetadata().getName());
-        List<Login> logins = new ArrayList<>();
+        List<RealmLogin> logins = new ArrayList<>();
         byName.forEach((name, account) -> {
             if (AccessRule.allows(cluster, account.namespace(), account.roles())) {
                 account.logins().stream()
                         .filter(login -> UserNames.accountOf(login.username()).equals(Optional.of(name)))
                         .forEach(login -> logins.add(
-                                Login.of(secret, login.username(), login.password(), account.roles(), true)));
+                                RealmLogin.of(secret, login.username(), login.password(), account.roles(), true)));
             }
         });
         return logins;

@@ -20,7 +20,7 @@ public final class Documents {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
 
     private final ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    private final IdentityHashMap<JsonNode, Map<String, Place>> places = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Map<String, TextPosition>> places = new IdentityHashMap<>();
 
     Documents() {}
 
@@ -47,11 +47,11 @@ public final class Documents {
     }
 
     /** Where the value with this name or index is written; empty if the parent is from another text. */
-    public Optional<Place> placeOf(JsonNode parent, String key) {
+    public Optional<TextPosition> placeOf(JsonNode parent, String key) {
         return Optional.ofNullable(places.getOrDefault(parent, Map.of()).get(key));
     }
 
-    void addDocument(JsonNode document, Place place) {
+    void addDocument(JsonNode document, TextPosition place) {
         if (!document.isContainerNode() && !document.isNull()) {
             throw new SyntaxException(
                     place, "this is a single value, and not a manifest with apiVersion and kind: check the file");
@@ -59,12 +59,12 @@ public final class Documents {
         add(all, document, place);
     }
 
-    void add(ArrayNode list, JsonNode value, Place place) {
+    void add(ArrayNode list, JsonNode value, TextPosition place) {
         places.computeIfAbsent(list, parent -> new HashMap<>()).put(String.valueOf(list.size()), place);
         list.add(value);
     }
 
-    void put(ObjectNode object, String key, JsonNode value, Place place) {
+    void put(ObjectNode object, String key, JsonNode value, TextPosition place) {
         if (object.has(key)) {
             throw new SyntaxException(
                     place,
@@ -79,7 +79,7 @@ public final class Documents {
         object.set(key, value);
     }
 
-    static void checkDepth(int depth, Place place) {
+    static void checkDepth(int depth, TextPosition place) {
         if (depth > DEEPEST) {
             throw new SyntaxException(
                     place, "lists or fields are nested more than " + DEEPEST + " times: check the brackets");

@@ -33,7 +33,7 @@ final class JsonReader {
     private Documents all() throws IOException {
         try {
             while (parser.nextToken() != null) {
-                Place place = place(parser.currentTokenLocation());
+                TextPosition place = place(parser.currentTokenLocation());
                 documents.addDocument(value(0), place);
             }
             return documents;
@@ -49,7 +49,7 @@ final class JsonReader {
             ObjectNode object = JSON.createObjectNode();
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String key = parser.currentName();
-                Place place = place(parser.currentTokenLocation());
+                TextPosition place = place(parser.currentTokenLocation());
                 parser.nextToken();
                 documents.put(object, key, value(depth + 1), place);
             }
@@ -58,7 +58,7 @@ final class JsonReader {
         if (parser.isExpectedStartArrayToken()) {
             ArrayNode list = JSON.createArrayNode();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                Place place = place(parser.currentTokenLocation());
+                TextPosition place = place(parser.currentTokenLocation());
                 documents.add(list, value(depth + 1), place);
             }
             return list;
@@ -66,7 +66,7 @@ final class JsonReader {
         return JSON.readTree(parser);
     }
 
-    private static Place place(JsonLocation location) {
-        return new Place(location.getLineNr(), location.getColumnNr());
+    private static TextPosition place(JsonLocation location) {
+        return new TextPosition(location.getLineNr(), location.getColumnNr());
     }
 }

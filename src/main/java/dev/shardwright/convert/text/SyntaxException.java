@@ -4,14 +4,14 @@ package dev.shardwright.convert.text;
 public final class SyntaxException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Place place;
+    private final transient TextPosition place;
 
-    SyntaxException(Place place, String problem) {
+    SyntaxException(TextPosition place, String problem) {
         super(problem);
         this.place = place;
     }
 
-    public Place place() {
+    public TextPosition place() {
         return place;
     }
 }

@@ -38,7 +38,7 @@ final class YamlReader {
     private final Documents documents = new Documents();
     private final Map<String, Anchored> anchors = new HashMap<>();
     private final Parser parser;
-    private Place last = new Place(1, 1);
+    private TextPosition last = new TextPosition(1, 1);
     private long repeated;
     private int deepest;
 
@@ -61,14 +61,14 @@ final class YamlReader {
             String line = lines.get(i);
             if (line.length() > LONGEST_LINE) {
                 throw new SyntaxException(
-                        new Place(i + 1, LONGEST_LINE + 1),
+                        new TextPosition(i + 1, LONGEST_LINE + 1),
                         "the line has more than 2 million characters: check that it is the right file");
             }
             long printable =
                     line.codePoints().takeWhile(StreamReader::isPrintable).count();
             if (printable < line.codePointCount(0, line.length())) {
                 throw new SyntaxException(
-                        new Place(i + 1, (int) printable + 1), "a control character is not YAML: remove it");
+                        new TextPosition(i + 1, (int) printable + 1), "a control character is not YAML: remove it");
             }
         }
     }
@@ -77,7 +77,7 @@ final class YamlReader {
         try {
             while (!parser.checkEvent(Event.ID.StreamEnd)) {
                 if (parser.getEvent().is(Event.ID.DocumentStart)) {
-                    Place place = next();
+                    TextPosition place = next();
                     documents.addDocument(value(0), place);
                 }
             }
@@ -102,7 +102,7 @@ final class YamlReader {
     }
 
     private JsonNode value(int depth) {
-        Place place = next();
+        TextPosition place = next();
         NodeEvent event = (NodeEvent) parser.getEvent();
         if (event instanceof AliasEvent) {
             return alias(event.getAnchor(), depth, place);
@@ -123,7 +123,7 @@ final class YamlReader {
         return value;
     }
 
-    private JsonNode alias(String name, int depth, Place place) {
+    private JsonNode alias(String name, int depth, TextPosition place) {
         Anchored anchored = anchors.get(name);
         if (anchored == null) {
             throw new SyntaxException(
@@ -149,7 +149,7 @@ final class YamlReader {
     private ArrayNode list(int depth) {
         ArrayNode list = NODES.arrayNode();
         while (!parser.checkEvent(Event.ID.SequenceEnd)) {
-            Place place = next();
+            TextPosition place = next();
             documents.add(list, value(depth + 1), place);
         }
         parser.getEvent();
@@ -158,9 +158,9 @@ final class YamlReader {
 
     private ObjectNode object(int depth) {
         ObjectNode object = NODES.objectNode();
-        Map<Place, JsonNode> merged = new LinkedHashMap<>();
+        Map<TextPosition, JsonNode> merged = new LinkedHashMap<>();
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
-            Place place = next();
+            TextPosition place = next();
             Event written = parser.peekEvent();
             JsonNode key = value(depth + 1);
             if (key.isContainerNode()) {
@@ -182,7 +182,7 @@ final class YamlReader {
     }
 
     /** The keys of the mapping itself win, and then those that are merged first. */
-    private void merge(JsonNode from, ObjectNode into, Place place) {
+    private void merge(JsonNode from, ObjectNode into, TextPosition place) {
         if (!from.isObject()) {
             throw new SyntaxException(place, "<< needs a mapping or a list of mappings");
         }
@@ -195,12 +195,12 @@ final class YamlReader {
                         documents.placeOf(from, field.getKey()).orElse(place)));
     }
 
-    private Place next() {
+    private TextPosition next() {
         last = place(parser.peekEvent().getStartMark());
         return last;
     }
 
-    private static Place place(Mark mark) {
-        return new Place(mark.getLine() + 1, mark.getColumn() + 1);
+    private static TextPosition place(Mark mark) {
+        return new TextPosition(mark.getLine() + 1, mark.getColumn() + 1);
     }
 }

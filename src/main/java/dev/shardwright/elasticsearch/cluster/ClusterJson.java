@@ -187,9 +187,9 @@ public final class ClusterJson {
 
         record ByIndex(Map<String, Fallible<List<Map<Integer, SizedCopy>>>> shards) {}
 
-        record SizedCopy(Place routing, Store store) {}
+        record SizedCopy(CopyRouting routing, Store store) {}
 
-        record Place(ShardCopy.State state, boolean primary) {}
+        record CopyRouting(ShardCopy.State state, boolean primary) {}
 
         record Store(long sizeInBytes) {}
 

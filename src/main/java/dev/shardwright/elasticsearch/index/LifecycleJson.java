@@ -40,9 +40,9 @@ final class LifecycleJson {
             }
         }
 
-        record Copy(Place routing, Count segments, Size store) {}
+        record Copy(CopyRouting routing, Count segments, Size store) {}
 
-        record Place(String node) {}
+        record CopyRouting(String node) {}
 
         record Count(long count) {}
 

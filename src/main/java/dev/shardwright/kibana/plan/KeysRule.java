@@ -31,7 +31,7 @@ public sealed interface KeysRule {
     record Create() implements KeysRule {}
 
     /** No pod may start or change. */
-    record Stop(Finding why) implements KeysRule {}
+    record Stop(KibanaFinding why) implements KeysRule {}
 
     /**
      * The decision.
@@ -121,6 +121,6 @@ public sealed interface KeysRule {
     }
 
     private static KeysRule stop(KibanaReason reason, String message) {
-        return new Stop(new Finding(reason, message));
+        return new Stop(new KibanaFinding(reason, message));
     }
 }

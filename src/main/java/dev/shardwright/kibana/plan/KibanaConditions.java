@@ -32,22 +32,22 @@ public record KibanaConditions(
         Kibana kibana,
         Rollout rollout,
         boolean isComplete,
-        Optional<Finding> noAnswer,
+        Optional<KibanaFinding> noAnswer,
         Optional<String> refusal,
-        List<Finding> findings,
+        List<KibanaFinding> findings,
         String address,
         Instant now) {
 
     /** Ready, Reconciling and Stalled. */
     public List<Condition> all() {
         List<StalledRule.Wait> waits = new ArrayList<>();
-        Optional<Finding> work = work();
+        Optional<KibanaFinding> work = work();
         if (work.isPresent()) {
             // A wait of a Kibana can have progress, so WaitRule measures its time. A long one is the problem
             // NoProgress.
             waits.add(new StalledRule.Wait(work.get().reason(), work.get().message(), Urgency.Never));
         }
-        Optional<Finding> problem = problem().or(this::longWait);
+        Optional<KibanaFinding> problem = problem().or(this::longWait);
         if (problem.isPresent()) {
             waits.add(new StalledRule.Wait(problem.get().reason(), problem.get().message(), Urgency.AtOnce));
         }
@@ -84,10 +84,10 @@ public record KibanaConditions(
         if (rollout.ready() >= replicas) {
             return of(ConditionType.Ready, "True", KibanaReason.Available, "open " + address);
         }
-        Finding why = Stream.of(rollout.problem(), noAnswer, findings.stream().findFirst())
+        KibanaFinding why = Stream.of(rollout.problem(), noAnswer, findings.stream().findFirst())
                 .flatMap(Optional::stream)
                 .findFirst()
-                .orElse(new Finding(
+                .orElse(new KibanaFinding(
                         KibanaReason.Starting, rollout.ready() + " of " + replicas + " pods answer requests"));
         return of(ConditionType.Ready, why.reason().status(), why.reason(), why.message());
     }
@@ -97,25 +97,25 @@ public record KibanaConditions(
     }
 
     /** What is in progress. */
-    private Optional<Finding> work() {
+    private Optional<KibanaFinding> work() {
         if (kibana.getSpec().paused() || isClusterHibernated()) {
             return Optional.empty();
         }
-        Optional<Finding> wait =
+        Optional<KibanaFinding> wait =
                 findings.stream().filter(f -> !f.reason().isActionNeeded()).findFirst();
         if (wait.isPresent() || isComplete || problem().isPresent()) {
             return wait;
         }
-        return Optional.of(new Finding(KibanaReason.Starting, "pods with the current configuration are being started"));
+        return Optional.of(new KibanaFinding(KibanaReason.Starting, "pods with the current configuration are being started"));
     }
 
     private Optional<Instant> since() {
         return work().map(work -> WaitRule.since(kibana, work, rollout, now));
     }
 
-    private Optional<Finding> longWait() {
+    private Optional<KibanaFinding> longWait() {
         return since().filter(since -> !now.isBefore(since.plus(StalledRule.LONGEST_WAIT)))
-                .map(since -> new Finding(
+                .map(since -> new KibanaFinding(
                         KibanaReason.NoProgress, cause() + ". There is no progress since " + Timestamps.text(since)));
     }
 
@@ -123,15 +123,15 @@ public record KibanaConditions(
         return findings.stream()
                 .findFirst()
                 .or(rollout::problem)
-                .map(Finding::message)
+                .map(KibanaFinding::message)
                 .or(() -> refusal.map(why -> "Kubernetes does not create a pod: " + why))
-                .or(() -> noAnswer.map(Finding::message))
+                .or(() -> noAnswer.map(KibanaFinding::message))
                 .or(rollout::activity)
                 .orElse("the wanted pods are not created: see kubectl describe deployment "
                         + KibanaNames.deployment(kibana.getMetadata().getName()));
     }
 
-    private Optional<Finding> problem() {
+    private Optional<KibanaFinding> problem() {
         return Stream.concat(findings.stream(), rollout.problem().stream())
                 .filter(f -> f.reason().isActionNeeded())
                 .findFirst();

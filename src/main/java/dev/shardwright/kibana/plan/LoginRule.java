@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * @param current the user for new pods
  * @param previous the user that running pods may still have
  */
-public record LoginRule(Login current, Optional<Login> previous) {
+public record LoginRule(KibanaLogin current, Optional<KibanaLogin> previous) {
 
     /**
      * The decision.
@@ -25,12 +25,12 @@ public record LoginRule(Login current, Optional<Login> previous) {
      */
     public static LoginRule decide(
             List<String> names,
-            Optional<Login> stored,
-            Optional<Login> deployed,
+            Optional<KibanaLogin> stored,
+            Optional<KibanaLogin> deployed,
             boolean rolledOut,
-            Optional<Login> previous,
+            Optional<KibanaLogin> previous,
             Supplier<String> password) {
-        Optional<Login> known = stored.filter(login -> names.contains(login.username()));
+        Optional<KibanaLogin> known = stored.filter(login -> names.contains(login.username()));
         if (known.isPresent() && known.equals(deployed)) {
             return new LoginRule(known.get(), rolledOut ? Optional.empty() : previous);
         }
@@ -44,10 +44,10 @@ public record LoginRule(Login current, Optional<Login> previous) {
                 .filter(free -> !hasName(deployed, free))
                 .findFirst()
                 .orElseThrow();
-        return new LoginRule(new Login(name, known.map(Login::password).orElseGet(password)), deployed);
+        return new LoginRule(new KibanaLogin(name, known.map(KibanaLogin::password).orElseGet(password)), deployed);
     }
 
-    private static boolean hasName(Optional<Login> login, String name) {
+    private static boolean hasName(Optional<KibanaLogin> login, String name) {
         return login.filter(l -> l.username().equals(name)).isPresent();
     }
 }

@@ -47,7 +47,7 @@ record PodProblem(Pod pod, Instant now) {
             "Unknown configuration key|config validation of|\\[config\\.|is not allowed to|elasticsearch.username");
 
     /** Empty while the pod starts as usual. */
-    Optional<Finding> find() {
+    Optional<KibanaFinding> find() {
         return containers()
                 .flatMap(container -> crash(container).stream())
                 .findFirst()
@@ -56,7 +56,7 @@ record PodProblem(Pod pod, Instant now) {
     }
 
     /** A crash counts until the pod is ready, so that the reason is the same while the container starts again. */
-    private Optional<Finding> crash(ContainerStatus container) {
+    private Optional<KibanaFinding> crash(ContainerStatus container) {
         if (Boolean.TRUE.equals(container.getReady()) || wasReadySinceItsStart(container)) {
             return Optional.empty();
         }
@@ -90,7 +90,7 @@ record PodProblem(Pod pod, Instant now) {
                 .isPresent();
     }
 
-    private Finding describe(String container, ContainerStateTerminated ended) {
+    private KibanaFinding describe(String container, ContainerStateTerminated ended) {
         if (container.equals(KibanaNames.CONTAINER) && "OOMKilled".equals(ended.getReason())) {
             return finding(
                     KibanaReason.OOMKilled,
@@ -112,7 +112,7 @@ record PodProblem(Pod pod, Instant now) {
                 : log.lines().filter(SETTING.asPredicate()).findFirst().orElse("");
         String cause = ShortText.of(error, LONGEST);
         if (SETTING.matcher(error).find()) {
-            return new Finding(
+            return new KibanaFinding(
                     KibanaReason.ConfigRefused,
                     Advice.join(
                             "Kibana does not start with this configuration: " + cause,
@@ -123,7 +123,7 @@ record PodProblem(Pod pod, Instant now) {
     }
 
     /** The pod waits for a host or an image. */
-    private Optional<Finding> pending() {
+    private Optional<KibanaFinding> pending() {
         boolean isLate = Timestamps.parse(pod.getMetadata().getCreationTimestamp())
                 .filter(created -> !now.isBefore(created.plus(PATIENCE)))
                 .isPresent();
@@ -141,7 +141,7 @@ record PodProblem(Pod pod, Instant now) {
     }
 
     /** The kubelet cannot create a container, for example because a Secret is missing. */
-    private Optional<Finding> refused() {
+    private Optional<KibanaFinding> refused() {
         boolean cannotCreate = waiting().anyMatch(state -> !state.getReason().equals("CrashLoopBackOff"));
         return Optional.of(NodeCondition.of(pod))
                 .filter(condition -> cannotCreate && condition.state() == NodeCondition.State.Failing)
@@ -189,7 +189,7 @@ record PodProblem(Pod pod, Instant now) {
                         + ". Do not interrupt a migration of saved objects");
     }
 
-    private Finding finding(KibanaReason reason, String message) {
-        return new Finding(reason, "pod " + pod.getMetadata().getName() + ": " + message);
+    private KibanaFinding finding(KibanaReason reason, String message) {
+        return new KibanaFinding(reason, "pod " + pod.getMetadata().getName() + ": " + message);
     }
 }

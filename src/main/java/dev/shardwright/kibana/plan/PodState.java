@@ -26,7 +26,7 @@ public record PodState(
         boolean ready,
         boolean running,
         boolean leaving,
-        Optional<Finding> problem,
+        Optional<KibanaFinding> problem,
         Optional<Instant> readySince,
         String activity) {
 

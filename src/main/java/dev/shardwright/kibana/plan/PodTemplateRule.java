@@ -20,10 +20,10 @@ public final class PodTemplateRule {
     private PodTemplateRule() {}
 
     /** The first problem. */
-    public static Optional<Finding> problem(Map<String, Object> podTemplate) {
+    public static Optional<KibanaFinding> problem(Map<String, Object> podTemplate) {
         Optional<String> malformed = TemplateOverlay.problem(podTemplate);
         if (malformed.isPresent()) {
-            return Optional.of(new Finding(KibanaReason.InvalidPodTemplate, FIELD + malformed.get()));
+            return Optional.of(new KibanaFinding(KibanaReason.InvalidPodTemplate, FIELD + malformed.get()));
         }
         PodTemplateSpec template = TemplateOverlay.merge(new PodTemplateSpec(), podTemplate);
         Optional<String> label = Stream.ofNullable(template.getMetadata())
@@ -32,7 +32,7 @@ public final class PodTemplateRule {
                 .filter(key -> key.startsWith(Names.GROUP + "/"))
                 .findFirst();
         if (label.isPresent()) {
-            return Optional.of(new Finding(
+            return Optional.of(new KibanaFinding(
                     KibanaReason.InvalidPodTemplate,
                     FIELD + "`" + label.get() + "` is set by the operator. Remove it"));
         }
@@ -40,7 +40,7 @@ public final class PodTemplateRule {
     }
 
     /** The environment variables for settings that an upgrade would remove. */
-    public static Optional<Finding> problemOfUpgrade(
+    public static Optional<KibanaFinding> problemOfUpgrade(
             Map<String, Object> podTemplate, ElasticVersion from, ElasticVersion to) {
         return SettingsRule.problemOfVariablesInUpgrade("spec.podTemplate", variables(podTemplate), from, to);
     }

@@ -76,7 +76,7 @@ public record Rollout(List<PodState> pods) {
     }
 
     /** Why a pod does not start. Problems that need an action come first. */
-    public Optional<Finding> problem() {
+    public Optional<KibanaFinding> problem() {
         return pods.stream()
                 .flatMap(pod -> pod.problem().stream())
                 .min(Comparator.comparing(problem -> !problem.reason().isActionNeeded()));

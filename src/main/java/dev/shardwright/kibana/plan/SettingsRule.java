@@ -58,20 +58,20 @@ public final class SettingsRule {
      * @param names their names with dots
      * @param version the version of Kibana; empty if it is not known yet
      */
-    public static Optional<Finding> problem(String field, Collection<String> names, Optional<ElasticVersion> version) {
+    public static Optional<KibanaFinding> problem(String field, Collection<String> names, Optional<ElasticVersion> version) {
         return names.stream()
                 .sorted()
                 .flatMap(name -> why(name, version).stream())
                 .findFirst()
-                .map(why -> new Finding(KibanaReason.ConfigRefused, field + ": " + why));
+                .map(why -> new KibanaFinding(KibanaReason.ConfigRefused, field + ": " + why));
     }
 
     /** The same for environment variables: the official image takes SERVER_PORT for server.port. */
-    public static Optional<Finding> problemOfVariables(String field, Collection<String> variables) {
+    public static Optional<KibanaFinding> problemOfVariables(String field, Collection<String> variables) {
         return OWNED.entrySet().stream()
                 .filter(setting -> variables.contains(KibanaNames.variable(setting.getKey())))
                 .findFirst()
-                .map(setting -> new Finding(
+                .map(setting -> new KibanaFinding(
                         KibanaReason.ConfigRefused,
                         field + ": the environment variable " + KibanaNames.variable(setting.getKey()) + " overrides `"
                                 + setting.getKey() + "`, which the operator sets. Remove it: " + setting.getValue()));
@@ -83,18 +83,18 @@ public final class SettingsRule {
      *
      * @param names their names with dots
      */
-    public static Optional<Finding> problemOfUpgrade(
+    public static Optional<KibanaFinding> problemOfUpgrade(
             String field, Collection<String> names, ElasticVersion from, ElasticVersion to) {
         return removed(field, names, RemovedSettings::setting, from, to);
     }
 
     /** The same for environment variables. */
-    static Optional<Finding> problemOfVariablesInUpgrade(
+    static Optional<KibanaFinding> problemOfVariablesInUpgrade(
             String field, Collection<String> variables, ElasticVersion from, ElasticVersion to) {
         return removed(field, variables, RemovedSettings::variable, from, to);
     }
 
-    private static Optional<Finding> removed(
+    private static Optional<KibanaFinding> removed(
             String field,
             Collection<String> names,
             Function<String, Optional<Removed>> lookup,
@@ -111,7 +111,7 @@ public final class SettingsRule {
                 .toList();
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(KibanaReason.ConfigRefused, field + ": " + String.join(". ", problems)));
+                : Optional.of(new KibanaFinding(KibanaReason.ConfigRefused, field + ": " + String.join(". ", problems)));
     }
 
     /** The names of the settings in spec.config, also of those in the entries of lists. */

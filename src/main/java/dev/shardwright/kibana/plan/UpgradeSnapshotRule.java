@@ -20,7 +20,7 @@ public sealed interface UpgradeSnapshotRule {
     record Take(String repository) implements UpgradeSnapshotRule {}
 
     /** Kibana keeps its version. */
-    record Hold(Finding why) implements UpgradeSnapshotRule {}
+    record Hold(KibanaFinding why) implements UpgradeSnapshotRule {}
 
     /**
      * The decision.
@@ -57,7 +57,7 @@ public sealed interface UpgradeSnapshotRule {
                 failed("Snapshot " + name + ", which saves the saved objects of Kibana before the upgrade, failed: "
                         + succeeded.get().getMessage() + ". To try again, delete this Snapshot");
             default ->
-                new Hold(new Finding(
+                new Hold(new KibanaFinding(
                         KibanaReason.TakingSnapshot,
                         "Snapshot " + name + " saves the saved objects of Kibana before the upgrade"
                                 + succeeded.map(c -> ": " + c.getMessage()).orElse("")));
@@ -65,7 +65,7 @@ public sealed interface UpgradeSnapshotRule {
     }
 
     private static UpgradeSnapshotRule failed(String message) {
-        return new Hold(new Finding(
+        return new Hold(new KibanaFinding(
                 KibanaReason.SnapshotFailed,
                 message + ", or set snapshotBeforeUpgrade: false to upgrade without a Snapshot"));
     }

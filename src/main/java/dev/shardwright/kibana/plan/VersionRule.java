@@ -16,7 +16,7 @@ import java.util.SortedSet;
  * @param version the version for the pods; empty while Kibana must not start
  * @param finding why this is not the wanted version
  */
-public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> finding) {
+public record VersionRule(Optional<ElasticVersion> version, Optional<KibanaFinding> finding) {
     private static final int OLDEST_MAJOR = 7;
     private static final int OLDEST_MINOR = 17;
 
@@ -43,7 +43,7 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
         Optional<ElasticVersion> running = deployed.version();
         return switch (cluster) {
             // Without an answer nothing starts, and nothing that runs changes its version.
-            case Unknown(Finding why) ->
+            case Unknown(KibanaFinding why) ->
                 new VersionRule(running, Optional.of(why).filter(w -> running.isEmpty()));
             case Answers answers
             when answers.red() && running.isEmpty() ->
@@ -65,7 +65,7 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
     }
 
     /** Why a version cannot run with this cluster. The previous major version is only for upgrades, not for a new Kibana. */
-    private static Optional<Finding> misfit(
+    private static Optional<KibanaFinding> misfit(
             ElasticVersion target, Answers cluster, Optional<ElasticVersion> goal, boolean isNew) {
         ElasticVersion lowest = cluster.versions().first();
         if (target.compareTo(lowest) > 0) {
@@ -73,24 +73,24 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
                     || goal.filter(g -> target.compareTo(g) <= 0).isPresent();
             return Optional.of(
                     expected
-                            ? new Finding(
+                            ? new KibanaFinding(
                                     KibanaReason.WaitingForVersion,
                                     "the cluster is being upgraded: Kibana gets version " + target
                                             + " when all nodes have it. The lowest version of a node is " + lowest)
-                            : new Finding(
+                            : new KibanaFinding(
                                     KibanaReason.NewerThanCluster,
                                     "spec.version " + target + " is newer than the cluster, which runs " + lowest
                                             + ": upgrade the cluster first, or remove spec.version, so that Kibana"
                                             + " follows it"));
         }
         if (!target.atLeast(OLDEST_MAJOR, OLDEST_MINOR)) {
-            return Optional.of(new Finding(
+            return Optional.of(new KibanaFinding(
                     KibanaReason.IncompatibleVersion,
                     "the cluster runs " + lowest
                             + ", and the operator supports Kibana 7.17 and later: upgrade the cluster"));
         }
         if (!UpgradePath.worksWith(target, lowest) || (isNew && target.major() < lowest.major())) {
-            return Optional.of(new Finding(
+            return Optional.of(new KibanaFinding(
                     KibanaReason.IncompatibleVersion,
                     "spec.version " + target + " does not work with Elasticsearch " + lowest
                             + ": remove spec.version, so that Kibana follows the cluster, or set it to " + lowest));
@@ -166,14 +166,14 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<Finding> fi
     }
 
     private static VersionRule keep(Optional<ElasticVersion> running, KibanaReason reason, String message) {
-        return new VersionRule(running, Optional.of(new Finding(reason, message)));
+        return new VersionRule(running, Optional.of(new KibanaFinding(reason, message)));
     }
 
     /** The state of the cluster as far as Kibana depends on it. */
     public sealed interface ClusterState {
 
         /** The cluster does not exist, or does not answer. */
-        record Unknown(Finding why) implements ClusterState {}
+        record Unknown(KibanaFinding why) implements ClusterState {}
 
         /**
          * The cluster answers.

@@ -14,7 +14,7 @@ final class WaitRule {
     private WaitRule() {}
 
     /** Progress is a new spec, another reason to wait, or a pod that has become ready. */
-    static Instant since(Kibana kibana, Finding work, Rollout rollout, Instant now) {
+    static Instant since(Kibana kibana, KibanaFinding work, Rollout rollout, Instant now) {
         Instant stored = Conditions.find(kibana, ConditionType.Reconciling.name())
                 .filter(before -> isSameWait(kibana, before, work))
                 .flatMap(before -> Timestamps.parse(kibana.getStatus().waitingSince()))
@@ -23,7 +23,7 @@ final class WaitRule {
     }
 
     /** The messages about the upgrade of the cluster and about a Snapshot contain their progress. */
-    private static boolean isSameWait(Kibana kibana, Condition before, Finding work) {
+    private static boolean isSameWait(Kibana kibana, Condition before, KibanaFinding work) {
         boolean showsProgress =
                 work.reason() == KibanaReason.WaitingForVersion || work.reason() == KibanaReason.TakingSnapshot;
         return work.reason().isOf(before)

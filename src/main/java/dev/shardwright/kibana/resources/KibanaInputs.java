@@ -4,7 +4,7 @@ import dev.shardwright.api.PodUser;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kubernetes.Digest;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record KibanaInputs(
         Kibana kibana,
         ElasticVersion version,
         Connection connection,
-        Login login,
+        KibanaLogin login,
         Map<String, String> keys,
         Map<String, String> secureSettings,
         Optional<String> certificate) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.kibana.plan.KeysRule;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.pods.YmlSettings;
 import java.util.HashMap;
@@ -75,7 +75,7 @@ public final class KibanaYml {
         }
     }
 
-    private static Map<String, Object> elasticsearch(Connection connection, Login login) {
+    private static Map<String, Object> elasticsearch(Connection connection, KibanaLogin login) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("elasticsearch.hosts", List.of(connection.url()));
         settings.put(USERNAME, login.username());
@@ -90,10 +90,10 @@ public final class KibanaYml {
     }
 
     /** The user in a file that this class created. */
-    public static Optional<Login> login(String yml) {
+    public static Optional<KibanaLogin> login(String yml) {
         return YmlSettings.read(yml, USERNAME, String.class)
                 .flatMap(user ->
-                        YmlSettings.read(yml, PASSWORD, String.class).map(password -> new Login(user, password)));
+                        YmlSettings.read(yml, PASSWORD, String.class).map(password -> new KibanaLogin(user, password)));
     }
 
     /** The encryption keys in a file that this class created. */

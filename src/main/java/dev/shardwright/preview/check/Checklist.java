@@ -10,7 +10,7 @@ import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.resources.Heap;
 import dev.shardwright.kubernetes.Quantities;
-import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.Resources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -90,11 +90,11 @@ public enum Checklist {
         return check.isPresent();
     }
 
-    static List<Finding> warnings(HasMetadata resource, Resources all) {
-        List<Finding> warnings = new ArrayList<>();
+    static List<PreviewFinding> warnings(HasMetadata resource, Resources all) {
+        List<PreviewFinding> warnings = new ArrayList<>();
         for (Checklist item : values()) {
             if (item.check.isPresent()) {
-                item.check.get().apply(resource, all).forEach(text -> warnings.add(new Finding(item.name(), text)));
+                item.check.get().apply(resource, all).forEach(text -> warnings.add(new PreviewFinding(item.name(), text)));
             }
         }
         return warnings;

@@ -2,8 +2,8 @@ package dev.shardwright.preview.check;
 
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.preview.Baseline;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
@@ -78,12 +78,12 @@ public final class Previewer {
     /** Reports the manifests that the API server refuses, and returns the others. */
     private List<Manifest> valid(List<Manifest> manifests) {
         for (Manifest manifest : manifests.stream().filter(Manifest::isOurs).toList()) {
-            List<Finding> problems = reports.containsKey(manifest.id())
-                    ? List.of(new Finding(
+            List<PreviewFinding> problems = reports.containsKey(manifest.id())
+                    ? List.of(new PreviewFinding(
                             "Duplicate",
                             "metadata.name: the files have this resource twice, and the later one would replace the"
                                     + " other. Remove one, or preview the files one by one"))
-                    : CrdCheck.of(manifest.json()).stream().map(Finding::of).toList();
+                    : CrdCheck.of(manifest.json()).stream().map(PreviewFinding::of).toList();
             if (problems.isEmpty()) {
                 problems = unreadable(manifest);
             }
@@ -101,11 +101,11 @@ public final class Previewer {
                 .toList();
     }
 
-    private static List<Finding> unreadable(Manifest manifest) {
+    private static List<PreviewFinding> unreadable(Manifest manifest) {
         HasMetadata resource =
                 new Resources(List.of(manifest), id -> true).get(manifest.id()).orElseThrow();
         return Unreadable.in(resource).stream()
-                .map(field -> new Finding("Unreadable", field + ": the operator cannot read this value: correct it"))
+                .map(field -> new PreviewFinding("Unreadable", field + ": the operator cannot read this value: correct it"))
                 .toList();
     }
 
@@ -125,8 +125,8 @@ public final class Previewer {
     private ResourceReport completed(ResourceReport report, Resources resources) {
         HasMetadata resource = resources.get(report.id()).orElseThrow();
         boolean exists = report.nodes() > 0 || report.change() == Change.CHANGED || report.change() == Change.UNCHANGED;
-        List<Finding> problems = new SpecChecks(resources).problems(resource, exists);
-        List<Finding> warnings = new ArrayList<>();
+        List<PreviewFinding> problems = new SpecChecks(resources).problems(resource, exists);
+        List<PreviewFinding> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
         References.resources(resource).forEach((field, id) -> {
             boolean reported = report.warnings().stream()
@@ -146,10 +146,10 @@ public final class Previewer {
     }
 
     /** Adds a line for a resource that a spec names, and that will not exist or is not known. */
-    private void missing(String field, ResourceId id, List<Finding> warnings, List<String> unchecked) {
+    private void missing(String field, ResourceId id, List<PreviewFinding> warnings, List<String> unchecked) {
         String named = id.kind() + " " + id.name();
         if (reports.containsKey(id)) {
-            warnings.add(new Finding("ReferenceMissing", field + ": " + named + " is deleted by this change"));
+            warnings.add(new PreviewFinding("ReferenceMissing", field + ": " + named + " is deleted by this change"));
             return;
         }
         Optional<List<Manifest>> existing = baseline.existing(id.kind(), id.namespace());
@@ -165,7 +165,7 @@ public final class Previewer {
         }
         Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
         if (existing.isPresent() || advice.isPresent()) {
-            warnings.add(new Finding("ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
+            warnings.add(new PreviewFinding("ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
         } else {
             unchecked.add(field + ": " + named + " is not in the files");
         }

@@ -20,7 +20,7 @@ import dev.shardwright.content.ContentSpecCheck;
 import dev.shardwright.kibana.KibanaSpecCheck;
 import dev.shardwright.kubernetes.errors.SpecProblem;
 import dev.shardwright.lifecycle.LifecycleSpecCheck;
-import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.Resources;
 import dev.shardwright.snapshot.migration.MigrationSpecCheck;
 import dev.shardwright.snapshot.repository.RepositorySpecCheck;
@@ -39,7 +39,7 @@ import java.util.Optional;
 record SpecChecks(Resources resources) {
 
     /** @param exists whether it is known that the resource exists already */
-    List<Finding> problems(HasMetadata resource, boolean exists) {
+    List<PreviewFinding> problems(HasMetadata resource, boolean exists) {
         List<SpecProblem> problems = new ArrayList<>(ofKind(resource));
         if (resource instanceof Kibana kibana && !exists) {
             KibanaSpecCheck.ofNewKeys(kibana, resources.beside(Kibana.class, kibana))
@@ -52,7 +52,7 @@ record SpecChecks(Resources resources) {
                                 why -> problems.add(new SpecProblem(ConnectionReason.InvalidSpec, field + "." + why)));
             }
         });
-        return problems.stream().map(Finding::of).toList();
+        return problems.stream().map(PreviewFinding::of).toList();
     }
 
     private List<SpecProblem> ofKind(HasMetadata resource) {

@@ -5,7 +5,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.resources.ChangedField;
 import dev.shardwright.cluster.resources.PodChanges;
 import dev.shardwright.cluster.security.RepositoryKeys;

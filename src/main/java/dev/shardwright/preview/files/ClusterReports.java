@@ -2,11 +2,11 @@ package dev.shardwright.preview.files;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.SuppliedSecrets;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.PoolChange.Action;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
 import java.time.Instant;
@@ -61,7 +61,7 @@ record ClusterReports(Instant now) {
         report.nodes(before.effective().getSpec().totalReplicas())
                 .pools(ClusterChange.all(before.effective(), Action.REMOVE, List.of()));
         if (old.cluster().getSpec().volumeRetention() == ElasticClusterSpec.VolumeRetention.Delete) {
-            report.warnings(List.of(new Finding(
+            report.warnings(List.of(new PreviewFinding(
                     "VolumesDeleted",
                     "spec.volumeRetention is Delete: all data is deleted with the cluster. To keep it, apply"
                             + " volumeRetention: Retain first")));
@@ -101,9 +101,9 @@ record ClusterReports(Instant now) {
         return nodes > MOST_NODES;
     }
 
-    private static List<Finding> findings(List<Problem> problems) {
+    private static List<PreviewFinding> findings(List<Problem> problems) {
         return problems.stream()
-                .map(problem -> new Finding(problem.reason().name(), problem.message()))
+                .map(problem -> new PreviewFinding(problem.reason().name(), problem.message()))
                 .toList();
     }
 }

@@ -5,7 +5,7 @@ import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.AzureClients;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;

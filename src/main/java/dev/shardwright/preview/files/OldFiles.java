@@ -10,8 +10,8 @@ import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.cluster.NodeIdentities;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.preview.Baseline;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
@@ -170,9 +170,9 @@ public final class OldFiles implements Baseline {
         if (old instanceof ElasticCluster) {
             return report;
         }
-        List<Finding> warnings = new ArrayList<>(report.warnings());
+        List<PreviewFinding> warnings = new ArrayList<>(report.warnings());
         for (Violation later : CrdCheck.ofChange(earlier.json(), STARTED, manifest.json())) {
-            warnings.add(new Finding(later.type().name(), later.message() + " (only if it has started)"));
+            warnings.add(new PreviewFinding(later.type().name(), later.message() + " (only if it has started)"));
         }
         return ResourceReportBuilder.builder(report).warnings(warnings).build();
     }
@@ -181,7 +181,7 @@ public final class OldFiles implements Baseline {
     private static ResourceReport refused(ResourceReport report, List<Violation> violations) {
         return ResourceReport.of(report.id(), report.change())
                 .nodes(report.nodes())
-                .problems(violations.stream().map(Finding::of).toList())
+                .problems(violations.stream().map(PreviewFinding::of).toList())
                 .build();
     }
 

@@ -9,14 +9,14 @@ import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.resources.Connection;
 import dev.shardwright.kibana.resources.KibanaInputs;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.KibanaNames;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.PoolChange.Action;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -44,8 +44,8 @@ public record KibanaChange(KibanaState before, KibanaState after) {
      */
     public static void describe(Optional<KibanaState> before, KibanaState after, ResourceReportBuilder report) {
         Optional<ElasticVersion> running = before.flatMap(KibanaChange::version);
-        List<Finding> problems = after.check(running).problems(after.secureSettings()).stream()
-                .map(Finding::of)
+        List<PreviewFinding> problems = after.check(running).problems(after.secureSettings()).stream()
+                .map(PreviewFinding::of)
                 .toList();
         report.problems(problems).nodes(before.map(old -> spec(old).replicas()).orElse(0));
         if (!problems.isEmpty() || (before.isEmpty() && report.change() != Change.NEW)) {
@@ -147,7 +147,7 @@ public record KibanaChange(KibanaState before, KibanaState after) {
                                 List.of(external == null ? "" : content(state, external.caSecretName())),
                                 true,
                                 Optional.empty()),
-                        new Login(
+                        new KibanaLogin(
                                 "",
                                 external == null
                                         ? digest(spec.userSecretSuffix())

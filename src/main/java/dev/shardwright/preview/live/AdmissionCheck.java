@@ -16,7 +16,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
-import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.live.ApiServer.Resources;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -105,7 +105,7 @@ final class AdmissionCheck {
             }
             try {
                 if (api.get(StorageClass.class, "", name).isEmpty()) {
-                    findings.warnings.add(new Finding(
+                    findings.warnings.add(new PreviewFinding(
                             "StorageClassMissing",
                             field(pool) + ".storage.storageClassName: there is no StorageClass " + name
                                     + ", so Kubernetes creates no volume for its nodes: correct the name"));

@@ -6,8 +6,8 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.Rejection;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
@@ -100,14 +100,14 @@ record DryRun(
 
     private static void notFound(ResourceId id, String message, boolean newNamespace, Findings findings) {
         if (!message.startsWith("namespaces ")) {
-            findings.problems.add(new Finding(
+            findings.problems.add(new PreviewFinding(
                     "CrdMissing",
                     "Kubernetes does not know the kind " + id.kind() + ": install the operator and its CRDs first"));
         } else if (newNamespace) {
             findings.lacksNamespace = true;
             findings.unchecked.add(NOT_ASKED + "the namespace " + id.namespace() + " does not exist yet");
         } else {
-            findings.problems.add(new Finding(
+            findings.problems.add(new PreviewFinding(
                     "NamespaceMissing",
                     "metadata.namespace: there is no namespace " + id.namespace() + ": create it, or choose another"));
         }

@@ -4,7 +4,7 @@ import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
-import dev.shardwright.cluster.plan.UpgradeRule;
+import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;

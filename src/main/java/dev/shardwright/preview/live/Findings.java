@@ -1,8 +1,8 @@
 package dev.shardwright.preview.live;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ import java.util.Set;
 /** Collects the parts of the report of one resource. */
 public final class Findings {
     final List<PoolChange> pools = new ArrayList<>();
-    final Set<Finding> problems = new LinkedHashSet<>();
-    final Set<Finding> warnings = new LinkedHashSet<>();
+    final Set<PreviewFinding> problems = new LinkedHashSet<>();
+    final Set<PreviewFinding> warnings = new LinkedHashSet<>();
     final Set<String> blocked = new LinkedHashSet<>();
     final Set<String> notes = new LinkedHashSet<>();
     final Set<String> unchecked = new LinkedHashSet<>();
@@ -38,11 +38,11 @@ public final class Findings {
     }
 
     void problem(ConditionReason reason, String message) {
-        problems.add(new Finding(reason.name(), message));
+        problems.add(new PreviewFinding(reason.name(), message));
     }
 
     void warning(ConditionReason reason, String message) {
-        warnings.add(new Finding(reason.name(), message));
+        warnings.add(new PreviewFinding(reason.name(), message));
     }
 
     public ResourceReport report(ResourceId id, ResourceReport.Change change) {

@@ -5,7 +5,7 @@ import dev.shardwright.api.Storage;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
-import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PreviewFinding;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -55,7 +55,7 @@ final class Quotas {
                 .subtract(claimed.getOrDefault(List.of(name, resource), BigDecimal.ZERO));
         claimed.merge(List.of(name, resource), needed, BigDecimal::add);
         if (needed.compareTo(free) > 0) {
-            findings.problems.add(new Finding(
+            findings.problems.add(new PreviewFinding(
                     "QuotaExceeded",
                     "spec.nodePools: the change needs " + text(needed) + " more of " + resource
                             + ", but the ResourceQuota " + name + " has " + text(free.max(BigDecimal.ZERO)) + " of "

@@ -6,7 +6,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.user.ElasticUser;
-import dev.shardwright.preview.Finding;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.schema.Kinds;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class References {
             return;
         }
         if (denied.isEmpty()) {
-            findings.warnings.add(new Finding(
+            findings.warnings.add(new PreviewFinding(
                     ConnectionReason.ClusterMissing.name(),
                     field + ": there is no ElasticCluster " + name + " in this namespace or in the files"));
         } else {

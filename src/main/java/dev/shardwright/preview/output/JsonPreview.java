@@ -5,9 +5,9 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.Preview;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -56,8 +56,8 @@ final class JsonPreview {
         return resource;
     }
 
-    private static void findings(List<Finding> findings, ArrayNode into) {
-        for (Finding finding : findings) {
+    private static void findings(List<PreviewFinding> findings, ArrayNode into) {
+        for (PreviewFinding finding : findings) {
             into.addObject()
                     .put("reason", finding.reason())
                     .put("message", finding.message())

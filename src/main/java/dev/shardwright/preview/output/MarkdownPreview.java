@@ -1,8 +1,8 @@
 package dev.shardwright.preview.output;
 
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.Preview;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +47,7 @@ final class MarkdownPreview {
         report.blocked().forEach(why -> text.append(item("**blocked**", why)));
         report.notes().forEach(note -> text.append(item("note", note)));
         report.unchecked().forEach(what -> text.append(item("not checked", what)));
-        for (Finding warning : report.warnings()) {
+        for (PreviewFinding warning : report.warnings()) {
             text.append(item("warning", warning.message() + " [" + warning.reason() + "]"));
         }
         return text.toString();

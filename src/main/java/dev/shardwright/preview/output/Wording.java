@@ -1,8 +1,8 @@
 package dev.shardwright.preview.output;
 
-import dev.shardwright.preview.Finding;
 import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.Preview;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
@@ -28,7 +28,7 @@ record Wording(Preview preview) {
                         "\\u%04x".formatted(found.group().codePointAt(0))));
     }
 
-    static String withPlace(Finding finding) {
+    static String withPlace(PreviewFinding finding) {
         return finding.place().isEmpty() ? finding.message() : finding.message() + " (" + finding.place() + ")";
     }
 

@@ -6,7 +6,7 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
@@ -58,7 +58,7 @@ final class EarlierRestore {
         RestoreStatus status = restore.getStatus();
         Runnable mark = () -> references
                 .repository(restore)
-                .map(repository -> Place.of(repository.getSpec(), status.repository(), status.snapshot()))
+                .map(repository -> SnapshotLocation.of(repository.getSpec(), status.repository(), status.snapshot()))
                 .filter(place -> place.clusterName().equals(status.cluster()))
                 .ifPresent(place -> RestoreMark.ended(status)
                         .write(restore, clusters.at(() -> references.cluster(restore, place), run::check)));

@@ -8,7 +8,7 @@ import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -63,7 +63,7 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     }
 
     @Override
-    public LinkState cluster(Restore restore, Place place) {
+    public LinkState cluster(Restore restore, SnapshotLocation place) {
         ResourceID id = ResourceID.fromResource(restore);
         LinkState lookup = link.state(restore, place);
         if (place.external() == null) {
@@ -79,12 +79,12 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     }
 
     @Override
-    public boolean isClusterGone(Restore restore, Place place) {
+    public boolean isClusterGone(Restore restore, SnapshotLocation place) {
         return cluster(restore, place) instanceof LinkState.Unusable && link.isDeleted(restore, place);
     }
 
     @Override
-    public List<PodTemplateSpec> pods(Restore restore, Place place) {
+    public List<PodTemplateSpec> pods(Restore restore, SnapshotLocation place) {
         if (place.clusterRef() == null) {
             return List.of();
         }

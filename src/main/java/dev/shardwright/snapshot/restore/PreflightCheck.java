@@ -9,7 +9,7 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -31,12 +31,12 @@ final class PreflightCheck {
     private static final int FIRST = 20;
 
     private final RestoreSpec spec;
-    private final Place place;
+    private final SnapshotLocation place;
     private final RestoreFacts facts;
     private final Optional<Counts> counts;
     private final List<Obstacle> obstacles = new ArrayList<>();
 
-    private PreflightCheck(RestoreSpec spec, Place place, RestoreFacts facts, Optional<Counts> counts) {
+    private PreflightCheck(RestoreSpec spec, SnapshotLocation place, RestoreFacts facts, Optional<Counts> counts) {
         this.spec = spec;
         this.place = place;
         this.facts = facts;
@@ -66,7 +66,7 @@ final class PreflightCheck {
      */
     static Result of(
             RestoreSpec spec,
-            Place place,
+            SnapshotLocation place,
             RestoreFacts facts,
             Optional<Counts> counts,
             Supplier<List<PodTemplateSpec>> pods,

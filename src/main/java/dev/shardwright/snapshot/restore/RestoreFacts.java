@@ -14,7 +14,7 @@ import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ record RestoreFacts(
                 indices.stream().map(IndexDetails::name), unreadable.stream().map(IndexList.Unreadable::name));
     }
 
-    static RestoreFacts of(TargetCluster cluster, Place place) {
+    static RestoreFacts of(TargetCluster cluster, SnapshotLocation place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
         Optional<Long> bytes = snapshot.flatMap(info -> cluster.ask(api -> Reply.answer(bytes(api, place))));
         ServerIdentity server = cluster.ask(DataApi::identity);
@@ -75,7 +75,7 @@ record RestoreFacts(
      * The server reads this for each shard. For a large snapshot this can take too long, and the size is then not
      * known.
      */
-    private static Optional<Long> bytes(DataApi api, Place place) {
+    private static Optional<Long> bytes(DataApi api, SnapshotLocation place) {
         return api.progress(place.repository(), place.snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
             case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) ->
                 progress.map(p -> p.all().bytes());
@@ -87,7 +87,7 @@ record RestoreFacts(
      * The restore also starts if the cluster does not report this: the operator then checks less. A managed service may leave
      * out a part of the answer, and waiting for it does not help.
      */
-    private static <T> Reply<Optional<T>> unlessHidden(Reply<T> reply, Place place) {
+    private static <T> Reply<Optional<T>> unlessHidden(Reply<T> reply, SnapshotLocation place) {
         return switch (reply) {
             case Reply.Failure<T>(var problem, var message) ->
                 HIDDEN.contains(problem) || (place.external() != null && problem == FailureKind.MALFORMED)

@@ -10,7 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.repository.RepositoryReadiness;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,13 +24,13 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
      * @throws WaitingException if something is missing or not ready
      * @throws FailedException if the Snapshot has failed
      */
-    Place place() {
+    SnapshotLocation place() {
         Optional<Snapshot> snapshot = references.snapshot(restore);
         if (restore.getSpec().snapshotRef() != null) {
             checkSnapshot(snapshot);
         }
         SnapshotRepository repository = repository(snapshot);
-        Place place = Place.of(
+        SnapshotLocation place = SnapshotLocation.of(
                 repository.getSpec(),
                 Registration.name(repository),
                 Optional.ofNullable(restore.getSpec().snapshot())

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RestoreRecord(
-        Place place,
+        SnapshotLocation place,
         List<String> names,
         Map<String, String> targets,
         Map<String, Identity> inTheWay,
@@ -56,7 +56,7 @@ record RestoreRecord(
     }
 
     RestoreRecord(
-            Place place,
+            SnapshotLocation place,
             List<String> names,
             Map<String, String> targets,
             Map<String, Identity> inTheWay,
@@ -151,13 +151,13 @@ record RestoreRecord(
      * @param snapshot the name of the snapshot in the repository
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Place(ClusterRef clusterRef, External external, String repository, String snapshot) implements HasCluster {
-        static Place of(SnapshotRepositorySpec spec, String repository, String snapshot) {
-            return new Place(spec.clusterRef(), spec.external(), repository, snapshot);
+    record SnapshotLocation(ClusterRef clusterRef, External external, String repository, String snapshot) implements HasCluster {
+        static SnapshotLocation of(SnapshotRepositorySpec spec, String repository, String snapshot) {
+            return new SnapshotLocation(spec.clusterRef(), spec.external(), repository, snapshot);
         }
 
-        Place with(String other) {
-            return new Place(clusterRef, external, repository, other);
+        SnapshotLocation with(String other) {
+            return new SnapshotLocation(clusterRef, external, repository, other);
         }
     }
 

@@ -4,7 +4,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.LinkState;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
@@ -19,13 +19,13 @@ interface RestoreReferences {
     Optional<SnapshotRepository> repository(Restore restore);
 
     /** The cluster into which indices are restored. */
-    LinkState cluster(Restore restore, Place place);
+    LinkState cluster(Restore restore, SnapshotLocation place);
 
     /** Whether that cluster was deleted. A cluster that does not answer is not deleted. */
-    boolean isClusterGone(Restore restore, Place place);
+    boolean isClusterGone(Restore restore, SnapshotLocation place);
 
     /** The pods of that cluster, and the templates of its StatefulSets; none for an external cluster. */
-    List<PodTemplateSpec> pods(Restore restore, Place place);
+    List<PodTemplateSpec> pods(Restore restore, SnapshotLocation place);
 
     /** The cluster of spec.compareWith. */
     LinkState comparedWith(Restore restore);

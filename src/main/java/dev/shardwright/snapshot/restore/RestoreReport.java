@@ -15,7 +15,7 @@ import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.Mount;
@@ -37,7 +37,7 @@ final class RestoreReport {
 
     private final Restore resource;
     private final RestoreStatus before;
-    private final Optional<Place> place;
+    private final Optional<SnapshotLocation> place;
     private final Instant now;
 
     /** Keeps the place that the status has, if there is one. */
@@ -46,11 +46,11 @@ final class RestoreReport {
     }
 
     /** @param place the snapshot and the cluster */
-    RestoreReport(Restore resource, Place place, Instant now) {
+    RestoreReport(Restore resource, SnapshotLocation place, Instant now) {
         this(resource, Optional.of(place), now);
     }
 
-    private RestoreReport(Restore resource, Optional<Place> place, Instant now) {
+    private RestoreReport(Restore resource, Optional<SnapshotLocation> place, Instant now) {
         this.resource = resource;
         this.before = Optional.ofNullable(resource.getStatus()).orElseGet(RestoreStatus::none);
         this.place = place;
@@ -286,9 +286,9 @@ final class RestoreReport {
 
     private RestoreStatus with(RestoreStatusBuilder status, String succeeded, Reason reason, String message) {
         return status.observedGeneration(resource.getMetadata().getGeneration())
-                .cluster(place.map(Place::clusterName).orElse(before.cluster()))
-                .repository(place.map(Place::repository).orElse(before.repository()))
-                .snapshot(place.map(Place::snapshot).orElse(before.snapshot()))
+                .cluster(place.map(SnapshotLocation::clusterName).orElse(before.cluster()))
+                .repository(place.map(SnapshotLocation::repository).orElse(before.repository()))
+                .snapshot(place.map(SnapshotLocation::snapshot).orElse(before.snapshot()))
                 .conditions(StalledRule.with(
                         resource, now, List.of(Conditions.of(resource, now, SUCCEEDED, succeeded, reason, message))))
                 .build();

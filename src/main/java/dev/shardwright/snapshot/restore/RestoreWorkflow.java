@@ -14,7 +14,7 @@ import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.kubernetes.Origin;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.steps.Progress;
@@ -99,7 +99,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             return;
         }
         try {
-            Place place = chosen(new RestorePrerequisites(run.resource(), references).place());
+            SnapshotLocation place = chosen(new RestorePrerequisites(run.resource(), references).place());
             if (status().step() != Step.Checking) {
                 run.write(report(place).checking());
             }
@@ -129,7 +129,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
     }
 
-    private PreflightCheck.Result runPreflight(Place place, RestoreFacts facts) {
+    private PreflightCheck.Result runPreflight(SnapshotLocation place, RestoreFacts facts) {
         return PreflightCheck.of(
                 spec(),
                 place,
@@ -140,7 +140,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
-    private Place chosen(Place place) {
+    private SnapshotLocation chosen(SnapshotLocation place) {
         return place.snapshot().equals(LatestSnapshot.WANTED)
                 ? place.with(
                         LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository())), spec()))
@@ -286,7 +286,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         return status().step() == null || status().step().compareTo(step) < 0;
     }
 
-    private TargetCluster cluster(Place place) {
+    private TargetCluster cluster(SnapshotLocation place) {
         return clusters.at(() -> references.cluster(run.resource(), place), run::check);
     }
 
@@ -294,7 +294,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         return report(record.place());
     }
 
-    private RestoreReport report(Place place) {
+    private RestoreReport report(SnapshotLocation place) {
         return new RestoreReport(run.resource(), place, run.now());
     }
 

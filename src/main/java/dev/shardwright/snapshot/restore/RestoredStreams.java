@@ -79,7 +79,7 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                 found);
     }
 
-    private static SnapshotInfo snapshot(TargetCluster cluster, RestoreRecord.Place place) {
+    private static SnapshotInfo snapshot(TargetCluster cluster, RestoreRecord.SnapshotLocation place) {
         return cluster.require(api -> api.snapshot(place.repository(), place.snapshot()))
                 .orElseThrow(() -> new FailedException(
                         SnapshotReason.SnapshotMissing,

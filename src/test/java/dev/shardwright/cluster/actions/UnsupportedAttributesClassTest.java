@@ -6,7 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.PendingDeletions;
-import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.errors.ApplyFailure;

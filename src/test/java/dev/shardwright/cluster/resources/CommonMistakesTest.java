@@ -6,7 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.QuantityNotation;
+import dev.shardwright.cluster.plan.spec.QuantityNotation;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;

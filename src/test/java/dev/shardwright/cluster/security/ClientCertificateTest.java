@@ -10,7 +10,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.LeafRequest;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;

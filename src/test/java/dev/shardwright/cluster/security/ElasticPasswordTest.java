@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

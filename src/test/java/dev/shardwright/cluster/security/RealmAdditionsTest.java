@@ -23,13 +23,13 @@ class RealmAdditionsTest {
 
     private final Store store = new Store();
 
-    private static Login login(String name, String password, String... roles) {
-        return Login.of("secret", name, password, List.of(roles), true);
+    private static RealmLogin login(String name, String password, String... roles) {
+        return RealmLogin.of("secret", name, password, List.of(roles), true);
     }
 
     @Test
     void onlyRandomPasswordsAreHashedFast() {
-        store.logins = List.of(login("a", "password-a", "reader"), Login.of("s", "b", "password-b", List.of(), false));
+        store.logins = List.of(login("a", "password-a", "reader"), RealmLogin.of("s", "b", "password-b", List.of(), false));
         store.reconcile();
         assertThat(store.hash("a").orElseThrow()).startsWith("$2a$04$");
         assertThat(store.hash("b").orElseThrow()).startsWith("$2a$10$");
@@ -37,7 +37,7 @@ class RealmAdditionsTest {
         assertThat(store.text(REALM, "users_roles").orElseThrow()).contains("reader:a\n");
     }
 
-    static Stream<Login> invalid() {
+    static Stream<RealmLogin> invalid() {
         return Stream.of(
                 login("a:b", "password"),
                 login("elastic", "password"),
@@ -48,12 +48,12 @@ class RealmAdditionsTest {
                 login("a", "password", "reader\nsuperuser"),
                 login("a", "password", "shardwright_content"),
                 login("good", "another", "superuser"),
-                Login.kept("secret", "unknown", List.of("reader")));
+                RealmLogin.kept("secret", "unknown", List.of("reader")));
     }
 
     @ParameterizedTest
     @MethodSource("invalid")
-    void invalidLoginAffectsNothing(Login invalid) {
+    void invalidLoginAffectsNothing(RealmLogin invalid) {
         store.logins = List.of(login("good", "password", "reader"));
         store.reconcile();
         Secret before = store.own.get(REALM);
@@ -98,7 +98,7 @@ class RealmAdditionsTest {
         store.logins = List.of(login("a", "password", "writer"));
         store.reconcile();
         for (String role : List.of("writer", "reader")) {
-            store.logins = List.of(Login.kept("secret", "a", List.of(role)));
+            store.logins = List.of(RealmLogin.kept("secret", "a", List.of(role)));
             store.reconcile();
             assertThat(store.accepts("a", "password")).isTrue();
             assertThat(store.text(REALM, "users_roles").orElseThrow()).contains(role + ":a\n");

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 /** The file realm of a paused cluster loses what ElasticUsers have lost, and gains nothing. */
 class RevokedLoginsTest {
     private static final String REALM = "es-file-realm";
-    private static final Login KIBANA = Login.of("secret", "shardwright-kibana-logs", "password", List.of("a"), true);
+    private static final RealmLogin KIBANA = RealmLogin.of("secret", "shardwright-kibana-logs", "password", List.of("a"), true);
 
     private final Store store = new Store();
 
     @Test
     void passwordsAndRolesEndAndTheRestIsAppliedAfterThePause() {
-        Login same = login("same", "password", "a");
+        RealmLogin same = login("same", "password", "a");
         store.logins = List.of(
                 KIBANA,
                 same,
@@ -27,7 +27,7 @@ class RevokedLoginsTest {
         Optional<String> elastic = store.hash("elastic");
         assertThat(revoked(store.logins)).isEmpty();
 
-        List<Login> valid = List.of(
+        List<RealmLogin> valid = List.of(
                 same,
                 login("again", "another", "a"),
                 login("less", "password", "b", "d"),
@@ -59,12 +59,12 @@ class RevokedLoginsTest {
         assertThat(store.accepts(name("app"), "password")).isTrue();
     }
 
-    private Optional<Secret> revoked(List<Login> valid) {
+    private Optional<Secret> revoked(List<RealmLogin> valid) {
         return store.dryRun().realmWithoutRevoked(store.cluster, valid);
     }
 
-    private static Login login(String user, String password, String... roles) {
-        return Login.of("secret", name(user), password, List.of(roles), true);
+    private static RealmLogin login(String user, String password, String... roles) {
+        return RealmLogin.of("secret", name(user), password, List.of(roles), true);
     }
 
     private static String name(String user) {

@@ -8,7 +8,7 @@ import dev.shardwright.api.CertificateStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.certificates.CertificateChecks;
 import dev.shardwright.certificates.CertificateInfo;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.Fixtures;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;

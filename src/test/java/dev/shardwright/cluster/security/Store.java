@@ -69,10 +69,10 @@ final class Store {
     RepositoryNeeds repositories = RepositoryNeeds.NONE;
     List<Kibana> kibanas = List.of();
 
-    List<Login> logins = List.of();
+    List<RealmLogin> logins = List.of();
     Set<OperatorRole> operatorRoles = Set.of();
 
-    private List<Login> allLogins() {
+    private List<RealmLogin> allLogins() {
         return Stream.concat(
                         kibanas.stream()
                                 .flatMap(

@@ -8,7 +8,7 @@ import dev.shardwright.certificates.CertificateAuthority;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.certificates.CompanyAuthority;
 import dev.shardwright.certificates.LeafRequest;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.shardwright.cluster.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.plan.Problem;
+import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,7 @@ class UserFilesTest {
         store.user("u", Map.of("username", "app", "password", "password"));
         store.user("a", Map.of("users", "old:" + HASH));
         store.user("b", Map.of("users_roles", "superuser:app,old,elastic,tenant,nobody"));
-        store.logins = List.of(Login.of("s", "tenant", "password", List.of(), true));
+        store.logins = List.of(RealmLogin.of("s", "tenant", "password", List.of(), true));
         assertThat(store.reconcile().problems()).isEmpty();
         assertThat(members()).contains("superuser:app,elastic,old\n").doesNotContain("tenant", "nobody");
     }
@@ -144,7 +144,7 @@ class UserFilesTest {
         store.specify("auth: {userFiles: [{secretName: old}], roles: [{secretName: r}]}");
         store.user("old", Map.of("users", "a:" + HASH, "users_roles", "reader:a"));
         store.user("r", Map.of("roles.yml", "reader: {cluster: [monitor]}"));
-        store.logins = List.of(Login.of("s", "tenant", "password", List.of("reader"), true));
+        store.logins = List.of(RealmLogin.of("s", "tenant", "password", List.of("reader"), true));
         store.operatorRoles = Set.of(OperatorRole.CONTENT);
         store.reconcile();
         store.users.remove("old");

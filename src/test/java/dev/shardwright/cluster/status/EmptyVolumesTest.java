@@ -12,7 +12,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.VolumeClaims;
-import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimConditionBuilder;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
-import dev.shardwright.cluster.plan.KubernetesAction;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ModifyVolumeStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -31,9 +31,9 @@ class KibanaConditionsTest {
             spec: {clusterRef: {name: es}, replicas: 2}
             status: {observedGeneration: -1}
             """, Kibana.class);
-    private List<Finding> findings = List.of();
+    private List<KibanaFinding> findings = List.of();
     private Optional<String> refusal = Optional.empty();
-    private Optional<Finding> noAnswer = Optional.empty();
+    private Optional<KibanaFinding> noAnswer = Optional.empty();
 
     private static Instant minute(int minute) {
         return NOW.plus(Duration.ofMinutes(minute));
@@ -90,12 +90,12 @@ class KibanaConditionsTest {
     @Test
     void runningPodsWaitForAHibernatedClusterWithoutAnEnd() {
         String unready = ready("False", 0) + ", " + container(0, running(0), "{}");
-        noAnswer = Optional.of(new Finding(ConnectionReason.ClusterHibernated, "it is hibernated"));
+        noAnswer = Optional.of(new KibanaFinding(ConnectionReason.ClusterHibernated, "it is hibernated"));
         assertThat(at(0, unready)).isEqualTo(CALM);
         assertThat(at(600, unready)).isEqualTo(CALM);
         assertThat(Conditions.find(kibana, "Ready").orElseThrow().getReason()).isEqualTo("ClusterHibernated");
 
-        noAnswer = Optional.of(new Finding(KibanaReason.ElasticsearchUnavailable, "no answer"));
+        noAnswer = Optional.of(new KibanaFinding(KibanaReason.ElasticsearchUnavailable, "no answer"));
         assertThat(at(601, unready)).isEqualTo(CALM);
         assertThat(at(616, unready)).isEqualTo("True NoProgress");
     }
@@ -147,7 +147,7 @@ class KibanaConditionsTest {
     @ParameterizedTest
     @EnumSource(names = {"WaitingForCluster", "WaitingForVersion", "TakingSnapshot", "Starting"})
     void everyWaitIsStalledAfterFifteenMinutesWithItsCause(KibanaReason reason) {
-        findings = List.of(new Finding(reason, "the cause"));
+        findings = List.of(new KibanaFinding(reason, "the cause"));
         assertThat(at(0)).isEqualTo(CALM);
         assertThat(at(14)).isEqualTo(CALM);
         assertThat(at(15)).isEqualTo("True NoProgress");
@@ -167,9 +167,9 @@ class KibanaConditionsTest {
 
     @Test
     void progressStartsTheTimeAgain() {
-        findings = List.of(new Finding(KibanaReason.WaitingForVersion, "3 nodes"));
+        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "3 nodes"));
         at(0);
-        findings = List.of(new Finding(KibanaReason.WaitingForVersion, "2 nodes"));
+        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "2 nodes"));
         assertThat(at(20)).isEqualTo(CALM);
         findings = List.of();
         assertThat(at(40, "", "")).as("another reason").isEqualTo(CALM);

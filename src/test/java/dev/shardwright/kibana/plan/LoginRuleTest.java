@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 /** A password changes in steps, and in each of them every pod can log in. */
 class LoginRuleTest {
     private static final List<String> NAMES = List.of("kb-1", "kb-2");
-    private static final Login OLD = new Login("kb-1", "old");
+    private static final KibanaLogin OLD = new KibanaLogin("kb-1", "old");
 
     @Test
     void firstUser() {
         assertThat(decide(null, null, true, null))
-                .isEqualTo(new LoginRule(new Login("kb-1", "random"), Optional.empty()));
+                .isEqualTo(new LoginRule(new KibanaLogin("kb-1", "random"), Optional.empty()));
     }
 
     @Test
@@ -25,24 +25,24 @@ class LoginRuleTest {
     @Test
     void deletedSecretResultsInANewUserBesideTheOldOne() {
         assertThat(decide(null, OLD, true, null))
-                .isEqualTo(new LoginRule(new Login("kb-2", "random"), Optional.of(OLD)));
+                .isEqualTo(new LoginRule(new KibanaLogin("kb-2", "random"), Optional.of(OLD)));
     }
 
     @Test
     void manuallySetPasswordGetsTheOtherUserName() {
-        assertThat(decide(new Login("kb-1", "mine"), OLD, true, null))
-                .isEqualTo(new LoginRule(new Login("kb-2", "mine"), Optional.of(OLD)));
+        assertThat(decide(new KibanaLogin("kb-1", "mine"), OLD, true, null))
+                .isEqualTo(new LoginRule(new KibanaLogin("kb-2", "mine"), Optional.of(OLD)));
     }
 
     @Test
     void foreignUserNameIsNotUsed() {
-        assertThat(decide(new Login("elastic", "mine"), OLD, true, null).current())
-                .isEqualTo(new Login("kb-2", "random"));
+        assertThat(decide(new KibanaLogin("elastic", "mine"), OLD, true, null).current())
+                .isEqualTo(new KibanaLogin("kb-2", "random"));
     }
 
     @Test
     void oldUserIsRemovedOnlyWhenNoPodUsesIt() {
-        Login next = new Login("kb-2", "next");
+        KibanaLogin next = new KibanaLogin("kb-2", "next");
         assertThat(decide(next, OLD, true, OLD).previous())
                 .as("pods do not have the new one")
                 .contains(OLD);
@@ -57,14 +57,14 @@ class LoginRuleTest {
     /** Old pods have the first name, new pods the second one: a third password would lock out one of them. */
     @Test
     void passwordCannotChangeAgainWhilePodsAreReplaced() {
-        Login next = new Login("kb-2", "next");
+        KibanaLogin next = new KibanaLogin("kb-2", "next");
         assertThat(decide(null, next, false, null)).isEqualTo(new LoginRule(next, Optional.empty()));
-        assertThat(decide(new Login("kb-2", "mine"), next, false, OLD))
+        assertThat(decide(new KibanaLogin("kb-2", "mine"), next, false, OLD))
                 .isEqualTo(new LoginRule(next, Optional.of(OLD)));
         assertThat(decide(next, OLD, false, null)).isEqualTo(new LoginRule(next, Optional.of(OLD)));
     }
 
-    private static LoginRule decide(Login stored, Login deployed, boolean rolledOut, Login previous) {
+    private static LoginRule decide(KibanaLogin stored, KibanaLogin deployed, boolean rolledOut, KibanaLogin previous) {
         return LoginRule.decide(
                 NAMES,
                 Optional.ofNullable(stored),

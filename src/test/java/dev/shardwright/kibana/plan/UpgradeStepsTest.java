@@ -56,7 +56,7 @@ class UpgradeStepsTest {
                         && starts(to, cluster)
                         && !(from + " " + to).matches("8\\.19\\.\\d+ 9\\.0\\..*");
                 assertThat(path.getLast()).as(what).isEqualTo(isPossible ? to : from);
-                assertThat(last.finding().map(Finding::reason))
+                assertThat(last.finding().map(KibanaFinding::reason))
                         .as(what)
                         .isEqualTo(Optional.of(KibanaReason.IncompatibleVersion).filter(reason -> !isPossible));
             }
@@ -137,7 +137,7 @@ class UpgradeStepsTest {
                 new DeployedVersion(ElasticVersion.parse(deployed), pods),
                 saved(saved));
         assertThat(rule.version()).isEqualTo(ElasticVersion.parse(version));
-        assertThat(rule.finding().map(Finding::reason)).isEqualTo(Optional.ofNullable(reason));
+        assertThat(rule.finding().map(KibanaFinding::reason)).isEqualTo(Optional.ofNullable(reason));
     }
 
     @Test

@@ -48,19 +48,19 @@ class VersionRuleTest {
         VersionRule decision = decide(
                 ElasticVersion.parse(wanted), cluster, ElasticVersion.parse(running), ElasticVersion.parse(goal));
         assertThat(decision.version()).isEqualTo(ElasticVersion.parse(version));
-        assertThat(decision.finding().map(Finding::reason)).isEqualTo(Optional.ofNullable(reason));
+        assertThat(decision.finding().map(KibanaFinding::reason)).isEqualTo(Optional.ofNullable(reason));
     }
 
     @Test
     void doesNotStartWithoutAnAnswer() {
-        Finding why = new Finding(KibanaReason.WaitingForCluster, "ElasticCluster es has not formed yet");
+        KibanaFinding why = new KibanaFinding(KibanaReason.WaitingForCluster, "ElasticCluster es has not formed yet");
         assertThat(decide(version("8.19.21"), new ClusterState.Unknown(why), Optional.empty(), Optional.empty()))
                 .isEqualTo(new VersionRule(Optional.empty(), Optional.of(why)));
     }
 
     @Test
     void unavailableClusterChangesNothing() {
-        Finding why = new Finding(KibanaReason.ElasticsearchUnavailable, "Elasticsearch does not answer");
+        KibanaFinding why = new KibanaFinding(KibanaReason.ElasticsearchUnavailable, "Elasticsearch does not answer");
         assertThat(decide(version("9.5.0"), new ClusterState.Unknown(why), version("8.19.21"), Optional.empty()))
                 .isEqualTo(new VersionRule(version("8.19.21"), Optional.empty()));
     }

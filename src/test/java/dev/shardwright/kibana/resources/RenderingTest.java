@@ -6,7 +6,7 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kibana.plan.KeysRule;
-import dev.shardwright.kibana.plan.Login;
+import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.PodState;
 import dev.shardwright.kibana.plan.Rollout;
 import io.fabric8.kubernetes.api.model.Container;
@@ -152,7 +152,7 @@ class RenderingTest {
                         "\"server.ssl.enabled\": true",
                         "\"xpack.encryptedSavedObjects.encryptionKey\": \"" + "k".repeat(48) + "\"")
                 .noneMatch(line -> line.contains("allowAnonymous"));
-        assertThat(KibanaYml.login(yml())).contains(new Login("shardwright-kibana-kb-1", "secret"));
+        assertThat(KibanaYml.login(yml())).contains(new KibanaLogin("shardwright-kibana-kb-1", "secret"));
         assertThat(KibanaYml.keys(yml())).contains(KEYS);
     }
 
@@ -261,7 +261,7 @@ class RenderingTest {
                 kibana,
                 ElasticVersion.parse(version).orElseThrow(),
                 new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, client),
-                new Login("shardwright-kibana-kb-1", "secret"),
+                new KibanaLogin("shardwright-kibana-kb-1", "secret"),
                 KEYS,
                 secure,
                 Optional.ofNullable(certificate));

@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
-import dev.shardwright.cluster.plan.NodePlan;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.simulation.World;

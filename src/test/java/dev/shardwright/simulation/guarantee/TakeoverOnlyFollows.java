@@ -1,7 +1,7 @@
 package dev.shardwright.simulation.guarantee;
 
-import dev.shardwright.cluster.plan.NodePlan;
-import dev.shardwright.cluster.plan.NodeRule;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.simulation.World;

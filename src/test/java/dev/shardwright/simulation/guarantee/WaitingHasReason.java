@@ -1,10 +1,10 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.plan.KubernetesAction;
-import dev.shardwright.cluster.plan.NodePlan;
 import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.PoolTarget;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.nodes.PoolTarget;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.simulation.World;
 

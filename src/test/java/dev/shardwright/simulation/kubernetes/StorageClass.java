@@ -15,12 +15,12 @@ public final class StorageClass {
 
     private static final long ROUNDS_TO = 4L << 30;
 
-    private final Map<String, Place> places = new HashMap<>(); // by UID of the claim
+    private final Map<String, Topology> places = new HashMap<>(); // by UID of the claim
     private Reach reach = Reach.ANYWHERE;
     private Growth growth = Growth.ONLINE;
     private Optional<Failure> failure = Optional.empty();
 
-    private record Place(String host, String zone) {}
+    private record Topology(String host, String zone) {}
 
     /** The hosts that can use a volume, after a first pod has used it. */
     public enum Reach {
@@ -110,7 +110,7 @@ public final class StorageClass {
 
     /** Whether a pod with this claim can run on a host. */
     boolean reaches(PersistentVolumeClaim claim, String host, Hosts hosts) {
-        Place place = places.get(claim.getMetadata().getUid());
+        Topology place = places.get(claim.getMetadata().getUid());
         return place == null
                 || switch (reach) {
                     case ANYWHERE -> true;
@@ -121,14 +121,14 @@ public final class StorageClass {
 
     void usedOn(PersistentVolumeClaim claim, String host, Hosts hosts) {
         places.putIfAbsent(
-                claim.getMetadata().getUid(), new Place(host, hosts.zones().get(host)));
+                claim.getMetadata().getUid(), new Topology(host, hosts.zones().get(host)));
     }
 
     /** The only host that can use the volume of a claim. */
     public Optional<String> onlyHost(PersistentVolumeClaim claim) {
         return Optional.ofNullable(places.get(claim.getMetadata().getUid()))
                 .filter(place -> reach == Reach.HOST)
-                .map(Place::host);
+                .map(Topology::host);
     }
 
     /** The capacity of a claim; empty while it has no volume. */

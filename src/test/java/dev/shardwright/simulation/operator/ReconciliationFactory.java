@@ -2,8 +2,8 @@ package dev.shardwright.simulation.operator;
 
 import dev.shardwright.cluster.ReconcileSteps;
 import dev.shardwright.cluster.Reconciliation;
-import dev.shardwright.cluster.plan.NodeRule;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.util.Set;
 
 /** Creates the reconcile that the operator runs: the real one, or one with rules turned off to test the guarantees. */

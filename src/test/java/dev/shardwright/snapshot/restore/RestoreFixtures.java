@@ -15,8 +15,8 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -31,7 +31,7 @@ import java.util.TreeMap;
 /** Test data for a restore of a snapshot with the indices a and b. */
 final class RestoreFixtures {
     static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
-    static final Place PLACE = new Place(new ClusterRef("es"), null, "r", "s");
+    static final SnapshotLocation PLACE = new SnapshotLocation(new ClusterRef("es"), null, "r", "s");
     static final Identity A = new Identity("a1", "h1");
     static final Identity B = new Identity("b1", "h2");
 

@@ -19,7 +19,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
-import dev.shardwright.snapshot.restore.RestoreRecord.Place;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -232,17 +232,17 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     }
 
     @Override
-    public LinkState cluster(Restore restore, Place place) {
+    public LinkState cluster(Restore restore, SnapshotLocation place) {
         return clusterLookup;
     }
 
     @Override
-    public boolean isClusterGone(Restore restore, Place place) {
+    public boolean isClusterGone(Restore restore, SnapshotLocation place) {
         return isClusterGone;
     }
 
     @Override
-    public List<PodTemplateSpec> pods(Restore restore, Place place) {
+    public List<PodTemplateSpec> pods(Restore restore, SnapshotLocation place) {
         return pods;
     }
 

@@ -1,0 +1,57 @@
+package dev.shardwright.cluster.plan.checks;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.cluster.DynamicSettings;
+import java.util.List;
+import java.util.Optional;
+
+/** The change of Elasticsearch that the plan needs, and that has failed. */
+public final class FailedStep {
+    private FailedStep() {}
+
+    /** The failure; empty if the plan no longer has such a step. While shards and settings are read, it has no steps. */
+    public static Optional<StepFailure> current(Observation seen, Plan plan) {
+        boolean reading = seen.elasticsearch().known().flatMap(Known::details).isEmpty();
+        return seen.elasticsearch()
+                .stepFailure()
+                .filter(failure -> reading || failure.isOfOneOf(plan.elasticsearchSteps()));
+    }
+
+    /** The same if Elasticsearch refuses the step until a user does something. */
+    public static Optional<Problem> problem(Observation seen, Plan plan) {
+        Optional<StepFailure> failure = current(seen, plan);
+        if (failure.isEmpty()
+                || failure.get().refusal().isEmpty()
+                || seen.elasticsearch().pollFailure().isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ConditionReason.RequestRefused,
+                failure.get().message().replaceAll("[.]$", "") + ". "
+                        + remedy(failure.get().refusal().get()) + ". The operator then continues"));
+    }
+
+    private static String remedy(ErrorResponse error) {
+        String text = error.reason() + " " + error.causes();
+        if (text.contains("[archived.")) {
+            return "Remove the archived settings: " + DynamicSettings.REMOVE_ARCHIVED;
+        }
+        if (text.contains("cluster read-only")) {
+            // If the cluster also has archived settings, Elasticsearch removes them and the block only together.
+            return "Remove the block: "
+                    + DynamicSettings.removal(
+                            List.of("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "archived.*"));
+        }
+        if (text.contains("cluster.max_voting_config_exclusions")) {
+            return "Raise that setting, or remove the exclusions of other clients:"
+                    + " DELETE /_cluster/voting_config_exclusions?wait_for_removal=false";
+        }
+        return "Correct this in Elasticsearch";
+    }
+}

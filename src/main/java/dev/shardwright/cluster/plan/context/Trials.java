@@ -1,0 +1,92 @@
+package dev.shardwright.cluster.plan.context;
+
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.TrialStatus;
+import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.cluster.resources.TrialRecord;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The trials of the changed pod templates of a cluster.
+ *
+ * @param all one for each pool whose running nodes would stop for a template that has not run before
+ * @param obsolete the trial pods to delete, after the results were recorded
+ */
+public record Trials(List<Trial> all, List<Pod> obsolete) {
+    public static final Trials NONE = new Trials(List.of(), List.of());
+
+    /**
+     * The trial of one pool.
+     *
+     * @param message what it waits for, or why it has ended so; empty if the template has passed without a trial pod
+     * @param keepsTemplate whether the StatefulSet keeps its template and its size while any trial has not passed, so
+     *     that an evicted node starts again
+     * @param deadlines the times at which the same observation leads to another state or step
+     */
+    public record Trial(
+            NodePool pool,
+            State state,
+            String message,
+            boolean keepsTemplate,
+            Optional<Step> step,
+            List<Instant> deadlines) {
+
+        /** False if only admission is checked. */
+        public boolean hasPod() {
+            return !(step.orElse(null) instanceof Step.Start start) || start.needsPod();
+        }
+    }
+
+    /** What to do next for a trial. Each step has the record that the StatefulSet gets or that it starts from. */
+    public sealed interface Step {
+        /** Checks that Kubernetes admits the nodes, and then creates the trial pod if one is needed. */
+        public record Start(TrialRecord before, boolean needsPod, Instant at) implements Step {}
+
+        /** Stores the result. */
+        public record Finish(TrialRecord after) implements Step {}
+
+        /** Forgets a failure if a Secret or a ConfigMap of the pod has changed since. */
+        public record Reconsider(TrialRecord before) implements Step {}
+    }
+
+    /** Whether running nodes may stop. */
+    public boolean havePassed() {
+        return all.stream().noneMatch(trial -> trial.state() == State.Running || trial.state() == State.Failed);
+    }
+
+    public List<Trial> in(State state) {
+        return all.stream().filter(trial -> trial.state() == state).toList();
+    }
+
+    /** Whether the StatefulSet of a pool keeps its pod template and gets no more nodes. */
+    public boolean holds(String pool) {
+        return !havePassed()
+                && all.stream()
+                        .anyMatch(trial ->
+                                trial.keepsTemplate() && trial.pool().name().equals(pool));
+    }
+
+    /** The pools whose first trial of this template is about to start. */
+    public List<NodePool> starting() {
+        return in(State.Running).stream()
+                .filter(trial ->
+                        trial.step().filter(Step.Start.class::isInstance).isPresent())
+                .map(Trial::pool)
+                .toList();
+    }
+
+    /** Only the deletion of pods, for a reconcile that does not apply the spec. A result that is not stored is found again. */
+    public Trials withoutSteps() {
+        return new Trials(List.of(), obsolete);
+    }
+
+    public List<TrialStatus> toStatus() {
+        return all.stream()
+                .filter(trial -> !trial.message().isEmpty())
+                .map(trial -> new TrialStatus(trial.pool().name(), trial.state(), trial.message()))
+                .toList();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.shardwright.cluster.plan.nodes;
+
+import static dev.shardwright.api.NodePlanStatus.Intent.Create;
+import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
+
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.cluster.observation.NodeCondition.State;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.PodWait;
+import dev.shardwright.cluster.observation.WaitingCause;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.RestartReason;
+import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
+import dev.shardwright.cluster.resources.ChangedField;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
+import java.util.Optional;
+
+/** Additional texts for the message of a node. */
+final class NodeMessages {
+    /** The status has a message for each node. */
+    private static final int LONGEST_CHANGES = 250;
+
+    private NodeMessages() {}
+
+    /** What the node itself waits for, or why it fails. */
+    static String of(NodeView node, PlanContext s) {
+        if (node.is(Create)) {
+            return refusal(node, s)
+                    .map(f -> Advice.after(WaitingCause.ofCreation(f.message())))
+                    .orElse("");
+        }
+        if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
+            return "stopped: spec.hibernate is true, and its volume is kept";
+        }
+        Optional<Shutdowns.Entry> shutdown = node.unreadyBecauseOf();
+        if (shutdown.isPresent()) {
+            return join(unready(shutdown.get()), node.condition().message());
+        }
+        return reloadsSecureSettings(node, s) ? "reloads the changed secure settings" : ofPod(node, s);
+    }
+
+    /** If a claim has no volume, the message of the scheduler is only a consequence. */
+    private static String ofPod(NodeView node, PlanContext s) {
+        String wait =
+                node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse("");
+        String own = node.condition().message();
+        if (node.condition().state() != State.Scheduling || wait.isEmpty()) {
+            return join(own, wait);
+        }
+        return own.contains("unbound immediate PersistentVolumeClaims") ? wait : join(wait, own);
+    }
+
+    private static String unready(Shutdowns.Entry shutdown) {
+        if (ShutdownRegistrations.isOurs(shutdown)) {
+            return "is not ready while its " + (shutdown.isRemoval() ? "removal" : "restart")
+                    + " is registered in Elasticsearch";
+        }
+        return "is not ready because " + ShutdownRegistrations.describeForeign(shutdown);
+    }
+
+    private static boolean reloadsSecureSettings(NodeView node, PlanContext s) {
+        return node.is(Keep)
+                && node.isUp()
+                && !s.cluster().getSpec().paused()
+                && s.seen()
+                        .secureSettingsChange()
+                        .filter(change -> node.pod()
+                                .filter(pod -> !SecureSettingsReload.has(pod, change))
+                                .isPresent())
+                        .isPresent();
+    }
+
+    /** Why the node must change. This comes before what it waits for. */
+    static String reason(NodeView node, PlanContext s) {
+        return switch (node.intent()) {
+            case Restart -> node.restart().map(RestartReason::blockedMessage).orElse("") + changes(node, s) + "; ";
+            case Remove -> join("it is no longer in the spec", RemovedPools.advice(node, s)) + "; ";
+            default -> "";
+        };
+    }
+
+    /** The step that is in progress for a node that no rule blocks. */
+    static String step(NodeView node, PlanContext s) {
+        return switch (node.intent()) {
+            case Restart -> node.restart().map(RestartReason::stepMessage).orElse("") + changes(node, s);
+            case Remove ->
+                s.takesOver() ? "is being stopped without a drain, and its volume is kept" : "is being removed";
+            default -> "";
+        };
+    }
+
+    /** What the plan says about a node, with what the node itself says. Why it does not start comes first. */
+    static String withOwn(String planned, NodeView node, PlanContext s) {
+        boolean isDown = node.fails() || node.condition().state() == State.Scheduling;
+        return isDown ? join(of(node, s), planned) : join(planned, of(node, s));
+    }
+
+    static String join(String first, String second) {
+        return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
+    }
+
+    private static Optional<Observation.CreationFailure> refusal(NodeView node, PlanContext s) {
+        return Optional.ofNullable(s.seen()
+                .creationFailures()
+                .get(Names.statefulSet(s.cluster().getMetadata().getName(), node.pool())));
+    }
+
+    private static String changes(NodeView node, PlanContext s) {
+        return node.changes().isEmpty()
+                ? otherImage(node, s)
+                : " (" + ShortText.of(ChangedField.summary(node.changes()), LONGEST_CHANGES) + ")";
+    }
+
+    private static String otherImage(NodeView node, PlanContext s) {
+        ElasticClusterSpec spec = s.cluster().getSpec();
+        String wanted = spec.image() == null ? "version " + spec.version() : spec.image();
+        return node.pod().stream()
+                .flatMap(p -> p.getSpec().getContainers().stream())
+                .filter(c -> c.getName().equals(Names.CONTAINER) && !spec.isImage(c.getImage()))
+                .map(c -> " (" + c.getImage() + ", the spec has " + wanted + ")")
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,84 @@
+package dev.shardwright.cluster.plan.nodes;
+
+import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The plan for one node.
+ *
+ * @param view the state of the node, and its intent
+ * @param blockedBy the first rule that blocks the next step; empty if none does
+ * @param message what the node waits for, or why it fails; empty if there is nothing to report
+ * @param replacement how far the replacement of its volume is; empty if it keeps its volume
+ */
+public record NodePlan(
+        NodeView view, Optional<NodeRule> blockedBy, String message, Optional<VolumeReplacement> replacement) {
+    /** The plan for a node that keeps its volume. */
+    public NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
+        this(view, blockedBy, message, Optional.empty());
+    }
+
+    /** With the replacement of its volume, if it is in the list. If its claim is deleted, the message of its restart stays. */
+    public NodePlan with(List<VolumeReplacement> replacements) {
+        return replacements.stream()
+                .filter(r -> r.node().name().equals(node()) && !view.losesVolume())
+                .findFirst()
+                .map(r -> new NodePlan(view, blockedBy, r.message(), Optional.of(r)))
+                .orElse(this);
+    }
+
+    /** Whether the node is as the spec requires, and nothing is planned for it. */
+    public boolean isDone() {
+        return intent() == NodePlanStatus.Intent.Keep && state() == NodeCondition.State.Member && replacement.isEmpty();
+    }
+
+    /** Whether the next step depends on the shards and the voting configuration. */
+    public boolean needsDetails() {
+        return intent() == NodePlanStatus.Intent.Restart
+                || intent() == NodePlanStatus.Intent.Remove
+                || replacement
+                        .filter(r -> r.phase() != VolumeReplacement.Phase.DELAY)
+                        .isPresent();
+    }
+
+    public String node() {
+        return view.name();
+    }
+
+    public String pool() {
+        return view.pool();
+    }
+
+    public NodePlanStatus.Intent intent() {
+        return view.intent();
+    }
+
+    public NodeCondition.State state() {
+        return view.condition().state();
+    }
+
+    /** Whether this rule and all rules before it allow the step. */
+    public boolean passed(NodeRule rule) {
+        return blockedBy.isEmpty() || blockedBy.get().compareTo(rule) > 0;
+    }
+
+    /** Whether it is the turn of this node to stop. It waits at most for the registration of its shutdown. */
+    public boolean isAboutToStop() {
+        return (intent() == NodePlanStatus.Intent.Restart && passed(NodeRule.VotingConfigurationChanging))
+                || (intent() == NodePlanStatus.Intent.Remove && passed(NodeRule.StillInVotingConfiguration));
+    }
+
+    /** The plan in the form that is written to the status. */
+    public NodePlanStatus toStatus() {
+        return new NodePlanStatus(
+                node(),
+                intent(),
+                state().name(),
+                blockedBy.map(NodeRule::name).orElse(null),
+                message.isEmpty() ? null : message);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.shardwright.cluster.plan.nodes;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.plan.context.NodeView;
+import java.util.Optional;
+
+/**
+ * How far the replacement of a node's volume is: because its host is gone, or because a user has requested it.
+ *
+ * @param message the message of the node
+ * @param refusal why only a user can continue; empty if the replacement goes on by itself
+ */
+public record VolumeReplacement(NodeView node, Phase phase, String message, Optional<ConditionReason> refusal) {
+    /** What happens now. */
+    public enum Phase {
+        /** Nothing: the host may still come back. */
+        DELAY,
+        /** Nothing: a rule does not allow the next step. */
+        BLOCKED,
+        /** Shards are kept off the node. */
+        DRAIN,
+        /** The claim and the pod are deleted. */
+        DELETE
+    }
+
+    public static VolumeReplacement of(NodeView node, Phase phase, String message) {
+        return new VolumeReplacement(node, phase, message, Optional.empty());
+    }
+
+    public static VolumeReplacement refused(NodeView node, ConditionReason reason, String message) {
+        return new VolumeReplacement(node, Phase.BLOCKED, message, Optional.of(reason));
+    }
+}

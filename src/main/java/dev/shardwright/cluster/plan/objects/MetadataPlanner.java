@@ -1,0 +1,41 @@
+package dev.shardwright.cluster.plan.objects;
+
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.SpecMetadata;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans the changes of the labels and annotations that existing pods and volume claims have from spec.metadata. */
+public final class MetadataPlanner {
+    private MetadataPlanner() {}
+
+    /** @param others the other actions of this plan: an object that one of them changes or deletes is changed later */
+    public static List<KubernetesAction> plan(PlanContext s, List<KubernetesAction> others) {
+        Set<String> busy = others.stream()
+                .flatMap(MetadataPlanner::object)
+                .map(Names::withKind)
+                .collect(Collectors.toSet());
+        return Stream.concat(s.seen().pods().stream(), s.seen().claims().stream())
+                .filter(object ->
+                        object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
+                .flatMap(object -> SpecMetadata.change(s.cluster(), object).stream()
+                        .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
+                .map(KubernetesAction.class::cast)
+                .toList();
+    }
+
+    private static Stream<HasMetadata> object(KubernetesAction action) {
+        return switch (action) {
+            case KubernetesAction.ReplacePod(var pod, var why) -> Stream.of(pod);
+            case KubernetesAction.UpdateClaim(var before, var desired) -> Stream.of(before);
+            case KubernetesAction.UntrackClaim(var claim) -> Stream.of(claim);
+            case KubernetesAction.ChangeAttributesClass(var claim, var name) -> Stream.of(claim);
+            case KubernetesAction.ChangeMetadata(var object, var change) -> Stream.of(object);
+            default -> Stream.of();
+        };
+    }
+}

@@ -1,0 +1,142 @@
+package dev.shardwright.cluster.plan.rules;
+
+import static dev.shardwright.api.NodePlanStatus.Intent.Create;
+import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
+import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
+
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All rules that can block the next step of a node, in the order in which they are checked. The first rule that blocks
+ * is written to status.plan. So its name says what is wrong, and its comment says what it requires. The steps that are
+ * taken for a node depend on the rules that it has passed: see {@code NodePlan.passed}.
+ */
+public enum NodeRule {
+    /** spec.paused must be false. */
+    Paused(Set.of(Create, Restart, Remove), GeneralRules::paused),
+    /** There must be no problem in the condition Stalled. */
+    Stalled(Set.of(Create, Restart, Remove), GeneralRules::stalled),
+    /** During a takeover, the claim of a node with a master or data role must exist and have a volume. */
+    VolumeNotMoved(Set.of(Create), TakeoverRules::volumeNotMoved),
+
+    /** spec.takeover must be absent. */
+    TakeoverInProgress(Set.of(Restart), TakeoverRules::takeoverInProgress),
+
+    /** The trials of all changed pod templates must have passed, or be impossible. */
+    TrialNotPassed(Set.of(Create, Restart, Remove), TrialPlanner::trialNotPassed),
+
+    /** There must be fewer than update.maxSurge nodes above the required number; else an old node is removed first. */
+    MaxSurgeReached(Set.of(Create), GeneralRules::maxSurgeReached),
+    /** The cluster must have formed and its UUID must be recorded. */
+    ClusterNotFormed(Set.of(Restart, Remove), GeneralRules::clusterNotFormed),
+    /** The facts from Elasticsearch must be current and complete. */
+    ClusterStateUnknown(Set.of(Restart, Remove), GeneralRules::clusterStateUnknown),
+    /** A node that has just started must first join: the voting configuration and the shards do not include it yet. */
+    NodeJoining(Set.of(Restart, Remove), GeneralRules::nodeJoining),
+
+    /** The last master-eligible node is never removed. */
+    LastMaster(Set.of(Remove), RemovalRules::lastMaster),
+    /** Every shard must have a started copy. If one has none, its last copy may be on the volume of this node. */
+    PrimaryShardMissing(Set.of(Remove), RemovalRules::primaryShardMissing),
+    /** The drain of all nodes with higher numbers must have started: a StatefulSet removes its last pod first. */
+    HigherOrdinalNotDraining(Set.of(Remove), RemovalRules::higherOrdinalNotDraining),
+    /** The replacement nodes must have joined the cluster before the removal of an old node starts. */
+    ReplacementsNotJoined(Set.of(Remove), RemovalRules::replacementsNotJoined),
+    /** A drain starts only if it can finish: disks, replicas and filters must allow a place for every shard. */
+    NoRoomForShards(Set.of(Remove), DrainRules::noRoomForShards),
+    /** From here on the node is drained: no shard may be on it, or be moving to or from it. */
+    DrainInProgress(Set.of(Remove), RemovalRules::drainInProgress),
+    /** All nodes with higher numbers must be about to stop. Until then a master node stays in the voting configuration. */
+    HigherOrdinalNotRemoved(Set.of(Remove), RemovalRules::higherOrdinalNotRemoved),
+    /** Master nodes are removed one at a time. */
+    OtherMasterChanging(Set.of(Remove), VoteRules::otherMasterChanging),
+    /** From here on the node is excluded from voting: it must be out of the voting configuration. */
+    StillInVotingConfiguration(Set.of(Remove), VoteRules::stillInVotingConfiguration),
+    /** From here on the removal is registered, if the version has the node shutdown API. The pod then becomes unready. */
+    RemovalNotRegistered(Set.of(Remove), ShutdownRules::removalNotRegistered),
+
+    /** Master nodes are restarted after all other nodes, and the elected master last. */
+    OtherNodesOutdated(Set.of(Restart), RestartRules::otherNodesOutdated),
+    /** During an upgrade, data nodes of colder tiers get the new version first: shards cannot move to an older one. */
+    ColderTierOutdated(Set.of(Restart), RestartRules::colderTierOutdated),
+    /** The StatefulSet must have the new pod template, so that a deleted pod is created from it. */
+    StatefulSetOutdated(Set.of(Restart), RestartRules::statefulSetOutdated),
+    /** The cluster must be green, or yellow only because of replicas that no node can hold. But see {@link DamageRule}. */
+    ClusterNotHealthy(Set.of(Restart), HealthRule::clusterNotHealthy),
+    /** Fewer than update.maxUnavailable nodes must be down. */
+    MaxUnavailableReached(Set.of(Restart), RestartRules::maxUnavailableReached),
+    /** Nodes of two zones are never down at the same time for a planned change. */
+    NodeDownInOtherZone(Set.of(Restart), RestartRules::nodeDownInOtherZone),
+    /** If several nodes have a role, at least one of them must stay available. */
+    LastNodeOfRole(Set.of(Restart), RestartRules::lastNodeOfRole),
+    /** No shard on the node may be recovering or moving. */
+    ShardsRecovering(Set.of(Restart), RestartRules::shardsRecovering),
+    /** Every shard on the node must have another started copy, on a node that stays, if its tier has another node. */
+    OnlyCopyOfShard(Set.of(Restart), RestartRules::onlyCopyOfShard),
+    /** Two nodes with copies of the same shard are never down at the same time. */
+    SharesShardWithDownNode(Set.of(Restart), RestartRules::sharesShardWithDownNode),
+    /** A majority of the voting configuration must stay available. */
+    WouldLoseQuorum(Set.of(Restart), VoteRules::wouldLoseQuorum),
+    /** If the volume claim was deleted, the volume is deleted with the pod: other nodes must have all of its data. */
+    DataWouldBeLost(Set.of(Restart), DeletedVolumes::dataWouldBeLost),
+    /** The voting configuration must not be changing. */
+    VotingConfigurationChanging(Set.of(Restart), VoteRules::votingConfigurationChanging),
+    /**
+     * From here on the restart is registered, if the version has the node shutdown API. Elasticsearch then delays the
+     * allocation of the node's shards.
+     */
+    RestartNotRegistered(Set.of(Restart), ShutdownRules::restartNotRegistered),
+
+    /** Elasticsearch must report the registered shutdown as complete: plugins first move their work to other nodes. */
+    ShutdownInProgress(Set.of(Restart, Remove), ShutdownRules::shutdownInProgress);
+
+    /** Why a node must wait; empty if this rule does not block it. */
+    interface Check {
+        Optional<String> blocker(NodeView node, PlanContext context, PlannedChanges chosen);
+    }
+
+    private final Set<Intent> intents;
+    private final Check check;
+
+    NodeRule(Set<Intent> intents, Check check) {
+        this.intents = intents;
+        this.check = check;
+    }
+
+    public boolean appliesTo(Intent intent) {
+        return intents.contains(intent);
+    }
+
+    public Optional<String> blocker(NodeView node, PlanContext context, PlannedChanges chosen) {
+        return check.blocker(node, context, chosen);
+    }
+
+    /** Whether this rule also blocks a node that goes back to the old owner of its cluster. */
+    public boolean holdsReturningNodes() {
+        return this == Paused || this == Stalled;
+    }
+
+    /** Whether this rule also blocks nodes in which Elasticsearch does not run. */
+    public boolean holdsIdleNodes() {
+        return switch (this) {
+            case Paused,
+                    Stalled,
+                    VolumeNotMoved,
+                    TrialNotPassed,
+                    MaxSurgeReached,
+                    ClusterNotFormed,
+                    HigherOrdinalNotDraining,
+                    HigherOrdinalNotRemoved,
+                    StillInVotingConfiguration,
+                    ShutdownInProgress,
+                    StatefulSetOutdated,
+                    DataWouldBeLost -> true;
+            default -> false;
+        };
+    }
+}

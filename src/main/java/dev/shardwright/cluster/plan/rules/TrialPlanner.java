@@ -1,0 +1,262 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.TrialVerdict;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.context.Trials;
+import dev.shardwright.cluster.plan.context.Trials.Step;
+import dev.shardwright.cluster.plan.context.Trials.Trial;
+import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.resources.TrialRecord;
+import dev.shardwright.cluster.resources.TrialRecord.Result;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides whether the changed pod template of one pool needs a trial, how far that is, and what to do next. */
+public final class TrialPlanner {
+    /** A failed pod stays this long if it may still start, or if the message refers to it. */
+    private static final Duration KEPT = Duration.ofMinutes(10);
+
+    /** A cause outside of Kubernetes, such as a missing image, can end without a sign. */
+    private static final Duration REPEATED = Duration.ofMinutes(15);
+
+    private static final String RESTART_TRIGGER = "spec.update.restartTrigger";
+
+    private final ElasticCluster cluster;
+    private final Observation seen;
+    private final NodePool pool;
+    private final String wanted;
+    private final Instant now;
+    private final Optional<StatefulSet> set;
+    private final List<NodeView> nodes;
+    private final TrialRecord record;
+    private final Optional<Result> result;
+
+    /** The trial pod, if it is still needed after this reconcile. */
+    private Optional<Pod> needed = Optional.empty();
+
+    private TrialPlanner(
+            ElasticCluster cluster, Observation seen, NodePool pool, String wanted, List<NodeView> all, Instant now) {
+        this.cluster = cluster;
+        this.seen = seen;
+        this.pool = pool;
+        this.wanted = wanted;
+        this.now = now;
+        this.set = seen.statefulSet(pool.name());
+        int running = set.map(existing -> existing.getSpec().getReplicas()).orElse(0);
+        this.nodes = all.stream()
+                .filter(node -> node.pool().equals(pool.name()) && !node.is(Intent.Remove))
+                .filter(node -> node.pod().isPresent() || node.ordinal() < running)
+                .toList();
+        this.record = set.map(TrialRecord::of).orElse(TrialRecord.EMPTY);
+        this.result = record.resultOf(wanted);
+    }
+
+    /** @param revisions the revision that the spec requires, by pool */
+    public static Trials plan(
+            ElasticCluster cluster,
+            Observation seen,
+            Map<String, String> revisions,
+            List<NodeView> nodes,
+            Instant now) {
+        List<Trial> trials = new ArrayList<>();
+        List<Pod> obsolete = new ArrayList<>(seen.trialPods());
+        for (NodePool pool : cluster.getSpec().nodePools()) {
+            TrialPlanner planner = new TrialPlanner(cluster, seen, pool, revisions.get(pool.name()), nodes, now);
+            planner.trial().ifPresent(trials::add);
+            planner.needed.ifPresent(obsolete::remove);
+        }
+        return new Trials(List.copyOf(trials), List.copyOf(obsolete));
+    }
+
+    /** For a cluster that has no trials now. */
+    public static Trials none(Observation seen) {
+        return new Trials(List.of(), seen.trialPods());
+    }
+
+    /** The rule {@link NodeRule#TrialNotPassed}. Of the nodes that are created, it holds only additional ones. */
+    static Optional<String> trialNotPassed(NodeView node, PlanContext s, PlannedChanges chosen) {
+        Trials trials = s.trials();
+        boolean waits = node.is(Intent.Create)
+                ? trials.holds(node.pool()) && node.ordinal() >= chosen.size(node.pool())
+                : !node.idle() && node.condition().state() != NodeCondition.State.Leaving;
+        if (!waits || trials.havePassed()) {
+            return Optional.empty();
+        }
+        List<Trial> failed = trials.in(State.Failed);
+        if (!failed.isEmpty()) {
+            return Optional.of(
+                    "the trial of pool " + failed.getFirst().pool().name() + " has failed, see the condition Stalled");
+        }
+        Trial running = trials.in(State.Running).getFirst();
+        return Optional.of("waits for the trial of pool " + running.pool().name() + ": " + running.message());
+    }
+
+    private Optional<Trial> trial() {
+        if (nodes.stream().noneMatch(node -> isOutdated(node) && !isDown(node))) {
+            return Optional.empty();
+        }
+        Optional<Result> ended = result.filter(last -> last.state() != State.Failed);
+        if (ended.isPresent()) {
+            return Optional.of(trial(ended.get(), Optional.empty()));
+        }
+        if (record.started().contains(wanted) || runningRevisions().contains(wanted)) {
+            return Optional.empty();
+        }
+        Optional<Pod> pod = seen.trialPods().stream()
+                .filter(trial -> trial.getMetadata().getName().equals(podName()))
+                .findFirst();
+        Optional<Pod> current = pod.filter(this::isCurrent);
+        return Optional.of(current.isPresent() ? withPod(current.get()) : withoutPod(pod.isPresent()));
+    }
+
+    private Trial withPod(Pod pod) {
+        TrialVerdict verdict = TrialVerdict.of(pod, seen, now);
+        Optional<Result> failure = result.filter(Result::hasFailedInPod);
+        boolean isRecorded = failure.filter(
+                        last -> last.pod().equals(pod.getMetadata().getUid()))
+                .isPresent();
+        if (isRecorded && verdict.state() != State.Passed) {
+            if (verdict.state() == State.Running || verdict.staysUseful()) {
+                needed = Optional.of(pod)
+                        .filter(kept -> now.isBefore(failure.get().time().plus(KEPT)));
+            }
+            return trial(failure.get(), Optional.of(new Step.Reconsider(record)));
+        }
+        if (verdict.state() == State.Running) {
+            needed = Optional.of(pod);
+            // A failure is reported until its repetition has passed.
+            return new Trial(
+                    pool,
+                    failure.isPresent() ? State.Failed : State.Running,
+                    failure.map(Result::message).orElse(verdict.message()),
+                    keepsTemplate(),
+                    Optional.empty(),
+                    TrialVerdict.deadlines(pod).toList());
+        }
+        if (verdict.staysUseful()) {
+            needed = Optional.of(pod);
+        }
+        Result found = new Result(
+                wanted,
+                verdict.state(),
+                verdict.message(),
+                Timestamps.text(now),
+                pod.getMetadata().getUid(),
+                Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""));
+        TrialRecord after = withRunningRevisions().with(found);
+        return trial(after.last(), Optional.of(new Step.Finish(after)));
+    }
+
+    /** @param nameIsTaken whether an earlier trial pod of the pool still exists */
+    private Trial withoutPod(boolean nameIsTaken) {
+        boolean needsPod = !onlyRestartIsTriggered();
+        Optional<Step> start = nameIsTaken || set.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Step.Start(withRunningRevisions(), needsPod, now));
+        if (result.isEmpty()) {
+            String message = nameIsTaken
+                    ? "the earlier trial pod " + podName() + " is being deleted"
+                    : "the operator checks that Kubernetes admits the changed pods";
+            return new Trial(pool, State.Running, message, keepsTemplate(), start, List.of());
+        }
+        boolean isDue = !result.get().hasFailedInPod()
+                || !now.isBefore(result.get().time().plus(REPEATED));
+        return trial(result.get(), isDue ? start : Optional.of(new Step.Reconsider(record)));
+    }
+
+    private Trial trial(Result last, Optional<Step> step) {
+        return new Trial(pool, last.state(), last.message(), keepsTemplate(), step, List.of());
+    }
+
+    private String podName() {
+        return Names.trialPod(cluster.getMetadata().getName(), pool.name());
+    }
+
+    private boolean isCurrent(Pod pod) {
+        return pod.getMetadata().getDeletionTimestamp() == null
+                && Ownership.by(cluster, pod)
+                && Observation.revisionOf(pod).equals(wanted);
+    }
+
+    /** A node whose pod is gone or is being deleted gets the template that its StatefulSet has. */
+    private boolean isOutdated(NodeView node) {
+        return !node.pod()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .map(Observation::revisionOf)
+                .or(() -> set.map(Observation::revisionOf))
+                .orElse(wanted)
+                .equals(wanted);
+    }
+
+    /**
+     * Whether a node may need the changed template to come back. One that only moves to another host does not. After a
+     * failed trial, that includes one that waits for a host, because it would never start with this template.
+     */
+    private boolean isDown(NodeView node) {
+        if (!node.idle() || !isOutdated(node)) {
+            return false;
+        }
+        if (node.fails()) {
+            return true;
+        }
+        if (node.pod().isEmpty()
+                || result.filter(last -> last.state() == State.Failed).isPresent()) {
+            return false;
+        }
+        return switch (node.condition().state()) {
+            case Scheduling -> !node.condition().message().isEmpty();
+            case Starting -> StuckPods.isStuck(node.pod().get(), now);
+            case Joining, Unready, Failing -> true;
+            case Absent, Member, Leaving -> false;
+        };
+    }
+
+    private boolean keepsTemplate() {
+        return set.filter(existing -> !Observation.revisionOf(existing).equals(wanted))
+                        .isPresent()
+                && nodes.stream().noneMatch(this::isDown);
+    }
+
+    private List<Pod> readyPods() {
+        return nodes.stream()
+                .flatMap(node -> node.pod().stream())
+                .filter(pod -> NodeCondition.of(pod).state() == NodeCondition.State.Member)
+                .toList();
+    }
+
+    private List<String> runningRevisions() {
+        return readyPods().stream().map(Observation::revisionOf).distinct().toList();
+    }
+
+    /** With them in the record, a later revert needs no trial. */
+    private TrialRecord withRunningRevisions() {
+        return record.withStarted(runningRevisions());
+    }
+
+    /** Whether a node runs with a template that differs only in this field. */
+    private boolean onlyRestartIsTriggered() {
+        return nodes.stream()
+                .filter(node -> node.condition().state() == NodeCondition.State.Member)
+                .map(NodeView::changes)
+                .anyMatch(changes ->
+                        changes.size() == 1 && changes.getFirst().path().equals(RESTART_TRIGGER));
+    }
+}
