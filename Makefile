@@ -70,8 +70,12 @@ e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
 
 .PHONY: bench
-bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="one mass-50" selects sections
+bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="start shards" selects sections
 	@IMAGE=$(IMAGE) JAR=$(JAR) SECTIONS="$(SECTIONS)" dev/bench
+
+.PHONY: docs
+docs: ## Builds the site from docs/ into target/site/html, and fails on a broken link or anchor
+	@dev/site/build
 
 .PHONY: jar
 jar: ## Builds the operator as one jar
