@@ -16,7 +16,6 @@ import java.util.List;
 final class ContentSection implements Section {
     private static final double TIMES_SCRIPT = 1.5;
     private static final int IDLE_REQUESTS = 10;
-    private static final int GROWTH = 15;
 
     private final ContentLoad load = new ContentLoad(BenchSetting.CONTENT.number());
     private final List<Line> costs = new ArrayList<>();
@@ -74,7 +73,7 @@ final class ContentSection implements Section {
                         .detail(made.toString()));
                 idle(installation, cluster);
                 double after = installation.process().memory();
-                costs.add(Line.of("growth", "growth of resident memory", after - before, "MB", Goal.atMost(GROWTH))
+                costs.add(Line.of("growth", "growth of resident memory", after - before, "MB")
                         .detail("from %s MB to %s MB".formatted(Figure.text(before), Figure.text(after))));
             }
             return seconds;

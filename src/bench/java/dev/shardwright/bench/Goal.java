@@ -8,10 +8,6 @@ record Goal(String words, DoublePredicate test) {
         return new Goal("at most " + Figure.text(limit), figure -> figure <= limit);
     }
 
-    static Goal under(double limit) {
-        return new Goal("under " + Figure.text(limit), figure -> figure < limit);
-    }
-
     static Goal exactly(double value) {
         return new Goal(Figure.text(value), figure -> figure == value);
     }

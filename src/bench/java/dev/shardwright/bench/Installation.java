@@ -1,5 +1,7 @@
 package dev.shardwright.bench;
 
+import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Operator;
@@ -16,6 +18,9 @@ import java.util.List;
 
 /** A Kubernetes cluster with the operator, deployed in the same way as by users. */
 final class Installation implements AutoCloseable {
+    /** Whether the running Kubernetes was created by {@link #shared}. */
+    private static boolean isShared;
+
     private final TestEnvironment environment = new TestEnvironment();
     private final TestNamespaces namespaces = environment.namespaces();
 
@@ -23,13 +28,42 @@ final class Installation implements AutoCloseable {
 
     /** Creates a new installation, without leftovers of earlier sections. */
     static Installation fresh() {
-        run("dev/bench", "fresh", "elasticsearch");
-        return connect();
+        return withElasticsearch(AVAILABLE.newest());
     }
 
-    /** The same without the image of Elasticsearch, which takes most of the time. */
-    static Installation withoutElasticsearch() {
-        run("dev/bench", "fresh");
+    /** The same with the image of this version. */
+    static Installation withElasticsearch(String version) {
+        return created("env", "ELASTICSEARCH_VERSIONS=" + version, "dev/bench", "fresh", "elasticsearch");
+    }
+
+    /** The same without an image of Elasticsearch, and without the controllers of Kubernetes that a fleet does not need. */
+    static Installation forFleet() {
+        return created("env", "LEAN_CONTROL_PLANE=1", "dev/bench", "fresh");
+    }
+
+    /**
+     * A new process of the operator, in a Kubernetes without an image of Elasticsearch. Short sections that delete their few
+     * objects use the same Kubernetes one after the other, which saves a minute for each.
+     */
+    static Installation shared() {
+        if (isShared) {
+            Installation installation = connect();
+            installation.operator().scale(0).scale(1);
+            return installation;
+        }
+        Installation installation = created("dev/bench", "fresh");
+        isShared = true;
+        return installation;
+    }
+
+    /** After a failure, which can leave objects behind, the next section gets a new Kubernetes. */
+    static void discard() {
+        isShared = false;
+    }
+
+    private static Installation created(String... command) {
+        discard();
+        run(command);
         return connect();
     }
 

@@ -5,7 +5,6 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.elasticsearch.http.ClusterClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -17,10 +16,9 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleSupplier;
 import java.util.function.UnaryOperator;
 
-/** A cluster on real pods that the operator and a script change in turn. The same code notices the end of both changes. */
+/** A cluster on real pods, with a watch of these pods. */
 final class LiveCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -71,17 +69,6 @@ final class LiveCluster implements AutoCloseable {
 
     void settle() {
         cluster.awaitSettled(TIMEOUT);
-    }
-
-    /** Runs a script while the operator leaves the cluster alone. */
-    double paused(DoubleSupplier script) {
-        apply(spec -> spec.put("/paused", "true"));
-        Waiting.until("the pause", TIMEOUT, cluster::progress, () -> cluster.condition("Reconciling")
-                .filter(condition -> condition.getReason().equals("Paused"))
-                .isPresent());
-        double seconds = script.getAsDouble();
-        apply(spec -> spec.put("/paused", "false"));
-        return seconds;
     }
 
     /** Waits until these pods have ready successors, and the cluster is green with all nodes. */

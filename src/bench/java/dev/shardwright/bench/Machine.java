@@ -1,9 +1,6 @@
 package dev.shardwright.bench;
 
-import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
-
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import dev.shardwright.e2e.harness.DevVersions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,20 +14,15 @@ final class Machine {
 
     /** Describes the machine in one line, without its host name. */
     static String inWords() {
-        try (KubernetesClient client = new KubernetesClientBuilder().build()) {
-            return "%d cores (%s), %.0f GB, JDK %s, Kubernetes %s, Elasticsearch %s"
-                    .formatted(
-                            Runtime.getRuntime().availableProcessors(),
-                            value("/proc/cpuinfo", "model name").replaceAll("\\s+", " "),
-                            Double.parseDouble(
-                                            value("/proc/meminfo", "MemTotal").split(" ", -1)[0])
-                                    * KIBI_IN_GIGA,
-                            Runtime.version().feature() + "."
-                                    + Runtime.version().interim() + "."
-                                    + Runtime.version().update(),
-                            client.getKubernetesVersion().getGitVersion().replaceFirst("^v", ""),
-                            AVAILABLE.newest());
-        }
+        return "%d cores (%s), %.0f GB, JDK %d.%d.%d, Kubernetes %s"
+                .formatted(
+                        Runtime.getRuntime().availableProcessors(),
+                        value("/proc/cpuinfo", "model name").replaceAll("\\s+", " "),
+                        Double.parseDouble(value("/proc/meminfo", "MemTotal").split(" ", -1)[0]) * KIBI_IN_GIGA,
+                        Runtime.version().feature(),
+                        Runtime.version().interim(),
+                        Runtime.version().update(),
+                        DevVersions.get("KUBERNETES").replaceFirst("^v", ""));
     }
 
     private static String value(String file, String key) {

@@ -13,7 +13,7 @@ final class PublishedFiles {
 
     static final Path README = Path.of("README.md");
     static final Path PAGE = Path.of("docs", "performance.md");
-    static final Path PLOT = Path.of("docs", "performance.svg");
+    static final Path ALL_FIGURES = Path.of("dev", "benchmark.md");
 
     private PublishedFiles() {}
 
@@ -22,8 +22,8 @@ final class PublishedFiles {
         try {
             return Map.of(
                     README, Table.into(Files.readString(README), Table.most(report)),
-                    PAGE, Table.into(Files.readString(PAGE), Table.all(report)),
-                    PLOT, Plot.of(report));
+                    PAGE, Table.into(Files.readString(PAGE), Table.forUsers(report)),
+                    ALL_FIGURES, Table.into(Files.readString(ALL_FIGURES), Table.all(report)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package dev.shardwright.bench;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -12,14 +13,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The latest results of each section. A run of some sections replaces only their results. */
-record Report(List<Part> parts) {
+/**
+ * The latest results of each section. A run of some sections replaces only their results.
+ *
+ * @param fullRun the latest run in which all default sections were measured; null if there was none
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record Report(FullRun fullRun, List<Part> parts) {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     Report {
         parts = List.copyOf(parts);
     }
+
+    Report(List<Part> parts) {
+        this(null, parts);
+    }
+
+    /** @param seconds its duration, with all set-up */
+    record FullRun(String date, long seconds) {}
 
     /**
      * One section.
@@ -28,8 +41,10 @@ record Report(List<Part> parts) {
      * @param title   its heading
      * @param date    the day of the measurement, in UTC
      * @param machine the machine on which it was measured
+     * @param seconds its duration, with its set-up; null if that was not recorded
      */
-    record Part(String section, String title, String date, String machine, List<Line> lines) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Part(String section, String title, String date, String machine, Long seconds, List<Line> lines) {
         Part {
             lines = List.copyOf(lines);
         }
@@ -40,6 +55,7 @@ record Report(List<Part> parts) {
                     title,
                     date,
                     machine,
+                    seconds,
                     Stream.concat(lines.stream(), more.stream()).toList());
         }
 
@@ -74,7 +90,11 @@ record Report(List<Part> parts) {
         all.removeIf(p -> p.section().equals(part.section()));
         all.add(part);
         all.sort(Comparator.comparingInt(p -> order.indexOf(p.section())));
-        return new Report(all);
+        return new Report(fullRun, all);
+    }
+
+    Report with(FullRun latest) {
+        return new Report(latest, parts);
     }
 
     Optional<Part> part(String section) {

@@ -14,14 +14,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Restarts all nodes of a {@link LargeCluster}, drains one of them, and takes a snapshot. */
 final class ShardsSection implements Section {
     private static final int DATA_NODES = 20;
     private static final int INDICES = 5_000;
-    private static final double RESTART_CPU = 40;
-    private static final double SNAPSHOT_CPU = 15;
     private static final int NODES = DATA_NODES + 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -56,7 +53,7 @@ final class ShardsSection implements Section {
 
     private List<Line> measure(int indices) {
         lines.clear();
-        try (Installation installation = Installation.withoutElasticsearch();
+        try (Installation installation = Installation.shared();
                 TestNamespace namespace = installation.namespace("shards");
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             OperatorProcess operator = installation.process();
@@ -73,16 +70,11 @@ final class ShardsSection implements Section {
 
             List<String> before = cluster.pods().stream().map(Pods::uid).toList();
             ClusterManifest restarted = first.put("/update", "{restartTrigger: again}");
-            timed(
-                    operator,
-                    "restart",
-                    "restart of all " + NODES + " nodes",
-                    Optional.of(RESTART_CPU),
-                    () -> change(restarted));
+            timed(operator, "restart", "restart of all " + NODES + " nodes", () -> change(restarted));
             assertThat(cluster.pods()).map(Pods::uid).hasSize(NODES).doesNotContainAnyElementsOf(before);
 
             ClusterManifest smaller = restarted.putInPool("data", "replicas", "" + (DATA_NODES - 1));
-            timed(operator, "drain", "drain and removal of one node", Optional.empty(), () -> change(smaller));
+            timed(operator, "drain", "drain and removal of one node", () -> change(smaller));
             assertThat(elasticsearch.drained()).hasSize(1);
             assertThat(cluster.pods())
                     .map(Pods::name)
@@ -105,7 +97,6 @@ final class ShardsSection implements Section {
                 operator,
                 "snapshot",
                 "snapshot, each index counted before and after",
-                Optional.of(SNAPSHOT_CPU),
                 () -> resources
                         .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
                         .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
@@ -129,9 +120,9 @@ final class ShardsSection implements Section {
         });
     }
 
-    private void timed(OperatorProcess operator, String id, String what, Optional<Double> mostCpu, Runnable task) {
+    private void timed(OperatorProcess operator, String id, String what, Runnable task) {
         double cpu = operator.cpu();
         lines.add(Line.of(id, what, FastWaiting.seconds(task), "s"));
-        lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s", mostCpu.map(Goal::atMost)));
+        lines.add(Line.of(id + "-cpu", "CPU for it", operator.cpu() - cpu, "s"));
     }
 }

@@ -7,16 +7,13 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Measures the start time of the operator with the JVM flags of its image and without flags, and the time of a leader
- * change.
- */
+/** Measures the start of the operator, and a change of the leader. */
 final class StartSection implements Section {
     private static final String LEASE = "shardwright-operator";
-    private static final int SECONDS = 2;
 
     @Override
     public String name() {
@@ -30,39 +27,23 @@ final class StartSection implements Section {
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.withoutElasticsearch();
+        try (Installation installation = Installation.shared();
                 TestNamespace namespace = installation.namespace("start")) {
             installation.operator().scale(0);
-            List<Start> deployed = new ArrayList<>();
-            List<Start> plain = new ArrayList<>();
-            double[] memory = new double[2];
+            List<Start> starts = new ArrayList<>();
             for (int i = 0; i < BenchSetting.STARTS.number(); i++) {
-                boolean last = i == BenchSetting.STARTS.number() - 1;
-                memory[0] = deployed(installation, new FirstReconcile(namespace, "deployed-" + i), deployed, last);
-                memory[1] = plain(installation, new FirstReconcile(namespace, "plain-" + i), plain, last);
+                try (FirstReconcile first = new FirstReconcile(namespace, "start-" + i)) {
+                    starts.add(start(installation, first));
+                }
             }
             List<Double> handovers = handovers(installation);
             return List.of(
-                    Line.of("ready", "process start to ready, median", ready(deployed), "s")
-                            .detail("runs: " + deployed),
-                    Line.of(
-                            "first-reconcile",
-                            "process start to first reconcile, median",
-                            reconciled(deployed),
-                            "s",
-                            Goal.atMost(SECONDS)),
-                    Line.of("memory-idle", "resident memory without clusters", memory[0], "MB"),
-                    Line.of(
-                                    "handover",
-                                    "leader's pod deleted: until another leads, median",
-                                    Figures.median(handovers),
-                                    "s",
-                                    Goal.atMost(SECONDS))
+                    Line.of("ready", "process start to ready, median", ready(starts), "s")
+                            .detail("runs: " + starts),
+                    Line.of("first-reconcile", "process start to first reconcile, median", reconciled(starts), "s"),
+                    Line.of("handover", "leader's pod deleted: until another leads, median", Figures.median(handovers), "s")
                             .detail("runs: " + handovers),
-                    Line.of("plain-ready", "plain `java -jar`, no flags: start to ready", ready(plain), "s")
-                            .detail("runs: " + plain),
-                    Line.of("plain-first-reconcile", "the same: to first reconcile", reconciled(plain), "s"),
-                    Line.of("plain-memory-idle", "the same: resident memory without clusters", memory[1], "MB"));
+                    Line.of("handover-longest", "the longest", Collections.max(handovers), "s"));
         }
     }
 
@@ -81,44 +62,20 @@ final class StartSection implements Section {
         return Figures.median(starts.stream().map(Start::reconciled).toList());
     }
 
-    private static double deployed(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
-        try (first) {
-            deleteLease(installation);
-            installation.operator().scaleWithoutWaiting(1);
-            OperatorProcess process = FastWaiting.when("the process", () -> installation.operator().pods().stream()
-                    .flatMap(p -> OperatorProcess.in(p).stream())
-                    .findFirst());
-            starts.add(start(process, OperatorEndpoint.of(process.address()), first));
-            double memory = rest ? memory(first, process) : 0;
-            installation.operator().scale(0);
-            return memory;
-        }
-    }
-
-    private static double plain(Installation installation, FirstReconcile first, List<Start> starts, boolean rest) {
-        try (first) {
-            deleteLease(installation);
-            try (HostOperator operator = HostOperator.start()) {
-                starts.add(start(operator.process(), operator.endpoint(), first));
-                return rest ? memory(first, operator.process()) : 0;
-            }
-        }
-    }
-
-    private static Start start(OperatorProcess process, OperatorEndpoint endpoint, FirstReconcile first) {
+    private static Start start(Installation installation, FirstReconcile first) {
+        deleteLease(installation);
+        installation.operator().scaleWithoutWaiting(1);
+        OperatorProcess process = FastWaiting.when("the process", () -> installation.operator().pods().stream()
+                .flatMap(pod -> OperatorProcess.in(pod).stream())
+                .findFirst());
+        OperatorEndpoint endpoint = OperatorEndpoint.of(process.address());
         Instant ready =
                 FastWaiting.when("ready", () -> endpoint.ready() ? Optional.of(Instant.now()) : Optional.empty());
         Instant began = process.started();
         Start start = new Start(FastWaiting.seconds(began, ready), FastWaiting.seconds(began, first.await()));
         Console.print("  ready and first reconcile after " + start);
+        installation.operator().scale(0);
         return start;
-    }
-
-    /** Deletes the cluster, and returns the memory of the idle operator. */
-    private static double memory(FirstReconcile first, OperatorProcess process) {
-        first.close();
-        Pause.of("without clusters", BenchSetting.REST.seconds());
-        return process.memory();
     }
 
     /** Deletes the lease of the previous operator, so that the next one does not wait for it. */

@@ -1,28 +1,15 @@
 package dev.shardwright.bench;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The figures as Markdown tables, which are placed between two markers in a page. */
 final class Table {
     private static final String BEGIN = "<!-- bench -->\n";
     private static final String END = "<!-- /bench -->";
-
-    private record Headline(String section, String line, String what) {}
-
-    /** The figures that matter most to users. */
-    private static final List<Headline> MOST_IMPORTANT = List.of(
-            new Headline("one", "ratio", "five nodes from `kubectl apply` to green, against the same pods by hand"),
-            new Headline(
-                    "changes",
-                    "restart-ratio",
-                    "rolling restart of five nodes, against a script without safety checks"),
-            new Headline("zones", "ratio", "restart of 12 data nodes zone by zone, against one node at a time"),
-            new Headline("shards", "restart-cpu", "50,000 shard copies: CPU time of the operator to restart 23 nodes"),
-            new Headline("one", "memory", "one cluster: memory of the operator"),
-            new Headline("mass-1000", "memory-idle", "1,000 clusters: memory of the operator"),
-            new Headline("start", "handover", "the operator's pod is deleted: until the next one leads"));
 
     private Table() {}
 
@@ -38,19 +25,58 @@ final class Table {
 
     /** The most important figures. */
     static String most(Report report) {
-        return "| what | figure |\n|---|---|\n"
-                + MOST_IMPORTANT.stream()
-                        .flatMap(m -> report.part(m.section()).flatMap(part -> part.line(m.line())).stream()
-                                .map(line -> "| %s | %s |\n".formatted(m.what(), line.shown())))
-                        .collect(Collectors.joining());
+        return headlines(report, Headline.OF_README);
     }
 
-    /** One table for all sections, followed by the dates and machines of the measurements. */
+    /** The figures for users, followed by the dates and machines of the measurements. */
+    static String forUsers(Report report) {
+        return againstEck(report) + headlines(report, Headline.OF_MANUAL) + "\n" + machines(report, Table::name);
+    }
+
+    /** All figures and their goals, followed by the dates, machines and durations of the measurements. */
     static String all(Report report) {
+        String fullRun = report.fullRun() == null
+                ? ""
+                : "\nThe last run of all default sections took %s, on %s.\n"
+                        .formatted(minutes(report.fullRun().seconds()), report.fullRun().date());
         return "| what | figure | goal |\n|---|---|---|\n"
                 + report.parts().stream().map(Table::rows).collect(Collectors.joining())
                 + "\n"
-                + machines(report);
+                + machines(report, Table::nameAndDuration)
+                + fullRun;
+    }
+
+    static String minutes(long seconds) {
+        return Figure.text(seconds / 60.0) + " min";
+    }
+
+    private static String headlines(Report report, List<Headline> headlines) {
+        StringBuilder table = new StringBuilder("| what | figure |\n|---|---|\n");
+        for (Headline headline : headlines) {
+            headline.in(report).ifPresent(line -> table.append("| %s | %s |\n".formatted(headline.what(), line.shown())));
+        }
+        return table.toString();
+    }
+
+    private static String againstEck(Report report) {
+        Optional<Report.Part> part = report.part(Headline.ECK);
+        if (part.isEmpty()) {
+            return "";
+        }
+        StringBuilder table = new StringBuilder("| three nodes | Shardwright | ECK | ratio |\n|---|---|---|---|\n");
+        for (Headline row : Headline.BESIDE_ECK) {
+            table.append("| %s | %s | %s | %s |\n"
+                    .formatted(
+                            row.what(),
+                            shown(part.get(), row.line()),
+                            shown(part.get(), row.line() + "-eck"),
+                            shown(part.get(), row.line() + "-ratio")));
+        }
+        return table + "\n";
+    }
+
+    private static String shown(Report.Part part, String id) {
+        return part.line(id).map(Line::shown).orElse("");
     }
 
     private static String rows(Report.Part part) {
@@ -60,26 +86,26 @@ final class Table {
 
     private static String row(Line line) {
         String missed = Boolean.FALSE.equals(line.met()) ? " **not met**" : "";
-        return "| %s | %s%s | %s |\n".formatted(line.what(), line.shown(), missed, or(line.goal()));
+        return "| %s | %s%s | %s |\n".formatted(line.what(), line.shown(), missed, line.goal() == null ? "" : line.goal());
     }
 
-    private static String or(String text) {
-        return Optional.ofNullable(text).orElse("");
+    private static String name(Report.Part part) {
+        return "`" + part.section() + "`";
     }
 
-    private static String machines(Report report) {
-        List<String> descriptions = report.parts().stream()
-                .map(part -> part.date() + ", " + part.machine())
-                .distinct()
-                .toList();
-        return descriptions.stream()
-                .map(machine -> "%s (%s).\n"
-                        .formatted(
-                                machine,
-                                report.parts().stream()
-                                        .filter(p -> machine.equals(p.date() + ", " + p.machine()))
-                                        .map(p -> "`" + p.section() + "`")
-                                        .collect(Collectors.joining(", "))))
+    private static String nameAndDuration(Report.Part part) {
+        return name(part) + (part.seconds() == null ? "" : " in " + minutes(part.seconds()));
+    }
+
+    private static String machines(Report report, Function<Report.Part, String> section) {
+        return report.parts().stream()
+                .collect(Collectors.groupingBy(
+                        part -> part.date() + ", " + part.machine(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(section, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(machine -> "%s (%s).\n".formatted(machine.getKey(), machine.getValue()))
                 .collect(Collectors.joining("\n"));
     }
 }

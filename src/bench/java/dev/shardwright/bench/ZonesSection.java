@@ -20,7 +20,7 @@ final class ZonesSection implements Section {
     private static final int DATA_NODES = 12;
     private static final int IN_A_ZONE = 4;
     private static final int INDICES = 60;
-    private static final Duration START = Duration.ofSeconds(10);
+    private static final Duration START = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final double TIMES_ONE_AT_A_TIME = 0.4;
 
@@ -39,12 +39,12 @@ final class ZonesSection implements Section {
 
     @Override
     public String title() {
-        return "Restart of 12 data nodes in 3 zones (simulated nodes that need 10 s to start)";
+        return "Restart of 12 data nodes in 3 zones (simulated nodes that need 5 s to start)";
     }
 
     @Override
     public List<Line> measure() {
-        try (Installation installation = Installation.withoutElasticsearch();
+        try (Installation installation = Installation.shared();
                 TestNamespace namespace = installation.namespace("zones");
                 SimulatedZones hosts = new SimulatedZones(installation.client());
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -18,7 +19,7 @@ class PublishedFiguresTest {
     private static final Report MEASURED = Report.read(PublishedFiles.FIGURES);
 
     @TestFactory
-    @DisplayName("tables and plot match docs/bench.json")
+    @DisplayName("the tables match docs/bench.json")
     Stream<DynamicTest> filesShowWhatWasMeasured() {
         return PublishedFiles.of(MEASURED).entrySet().stream()
                 .sorted(Comparator.comparing(e -> e.getKey()))
@@ -35,6 +36,21 @@ class PublishedFiguresTest {
                         "%s shows other figures than docs/bench.json: run make test with -Dbench.write=true, or make bench",
                         file)
                 .isEqualTo(wanted);
+    }
+
+    @Test
+    @DisplayName("a measured section has every line that a page shows of it")
+    void headlinesExist() {
+        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK, Headline.OF_MANUAL).flatMap(List::stream))
+                .filteredOn(headline -> MEASURED.part(headline.section()).isPresent())
+                .isNotEmpty()
+                .allSatisfy(headline -> assertThat(headline.in(MEASURED)).isPresent());
+    }
+
+    @Test
+    @DisplayName("there are no figures of sections that no longer exist")
+    void everySectionExists() {
+        assertThat(MEASURED.parts()).extracting(Report.Part::section).isSubsetOf(Sections.names());
     }
 
     @Test

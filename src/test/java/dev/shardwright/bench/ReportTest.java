@@ -15,23 +15,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How the benchmark stores and shows its figures. */
 @DisplayName("Benchmark report")
 class ReportTest {
-    private static final List<String> ORDER = List.of("one", "mass-50");
+    private static final List<String> ORDER = List.of("one", "fleet-100");
     private static final String MACHINE = "2 cores, 8 GB, JDK 25, Kubernetes 1.34";
 
     private static Report.Part part(String section, String date, Line... lines) {
-        return new Report.Part(section, "title of " + section, date, MACHINE, List.of(lines));
+        return new Report.Part(section, "title of " + section, date, MACHINE, null, List.of(lines));
     }
 
     @Test
     @DisplayName("a part replaces the earlier part with the same name, and the others are kept")
     void partsAreReplacedOneByOne() {
         Report.Part one = part("one", "2026-01-01", Line.of("a", "a", 1, ""));
-        Report.Part mass = part("mass-50", "2026-01-01", Line.of("b", "b", 2, ""));
+        Report.Part fleet = part("fleet-100", "2026-01-01", Line.of("b", "b", 2, ""));
         Report.Part newer = part("one", "2026-02-02", Line.of("a", "a", 3, ""));
 
-        Report report = new Report(List.of()).with(mass, ORDER).with(one, ORDER).with(newer, ORDER);
+        Report report = new Report(List.of()).with(fleet, ORDER).with(one, ORDER).with(newer, ORDER);
 
-        assertThat(report.parts()).containsExactly(newer, mass);
+        assertThat(report.parts()).containsExactly(newer, fleet);
     }
 
     @Test
@@ -40,7 +40,7 @@ class ReportTest {
         Report report = new Report(List.of(part(
                 "one",
                 "2026-01-01",
-                Line.of("a", "a", 1.25, "s", Goal.under(2)).detail("runs: 1"),
+                Line.of("a", "a", 1.25, "s", Goal.atMost(2)).detail("runs: 1"),
                 Line.of("b", "b", 0, ""))));
         Path file = folder.resolve("bench.json");
 
@@ -73,16 +73,28 @@ class ReportTest {
     }
 
     @Test
-    @DisplayName("the plot has a point for each number of clusters that was measured")
-    void plotHasAPointForEachNumber() {
-        Report report = new Report(List.of(
-                part("mass-50", "2026-01-01", Line.of("memory-settled", "m", 100, "MB")),
-                part("mass-200", "2026-01-01", Line.of("memory-settled", "m", 150, "MB")),
-                part("one", "2026-01-01", Line.of("memory-settled", "m", 90, "MB"))));
+    @DisplayName("the duration of a full run stays when a section is measured again")
+    void durationsAreKept(@TempDir Path folder) {
+        Report.Part part = new Report.Part("one", "title", "2026-02-02", MACHINE, 90L, List.of());
+        Path file = folder.resolve("bench.json");
+        new Report(List.of()).with(new Report.FullRun("2026-01-01", 4200)).write(file);
 
-        assertThat(Plot.of(report))
-                .contains("<title>50 clusters: 100</title>", "<title>200 clusters: 150</title>")
-                .doesNotContain("90</title>");
+        assertThat(Table.all(Report.read(file).with(part, ORDER)))
+                .contains("(`one` in 1.5 min)", "took 70 min, on 2026-01-01");
+    }
+
+    @Test
+    @DisplayName("an unknown section is refused with the names that exist")
+    void unknownSectionIsRefused() {
+        assertThatThrownBy(() -> Sections.select(List.of("start", "mass-50")))
+                .hasMessageContainingAll("no section mass-50", "eck, start", "watching");
+    }
+
+    @Test
+    @DisplayName("long sections run only when they are named, and all run in a fixed order")
+    void sectionsAreSelected() {
+        assertThat(Sections.select(List.of())).extracting(Section::name).contains("eck").doesNotContain("watching");
+        assertThat(Sections.select(List.of("watching", "eck"))).extracting(Section::name).containsExactly("eck", "watching");
     }
 
     @ParameterizedTest(name = "{0} is shown as {1}")
@@ -106,7 +118,6 @@ class ReportTest {
     void goalsUseTheExactFigure() {
         assertThat(Line.of("a", "a", 20.04, "", Goal.atMost(20)).met()).isFalse();
         assertThat(Line.of("a", "a", 20, "", Goal.atMost(20)).met()).isTrue();
-        assertThat(Line.of("a", "a", 5, "", Goal.under(5)).met()).isFalse();
         assertThat(Line.of("a", "a", 1, "", Goal.exactly(0)).met()).isFalse();
     }
 }

@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,28 +20,59 @@ public final class ServiceClient {
         this.namespace = namespace;
     }
 
-    /** Returns after its first requests to this index. It runs until the namespace is deleted. */
+    /**
+     * The objects with which a client reaches a cluster.
+     *
+     * @param passwordKey the key in {@code userSecret} that has the password of the user elastic
+     * @param certificates a Secret with the key ca.crt
+     */
+    public record Access(String service, String userSecret, String passwordKey, String certificates) {
+        public static Access of(Cluster cluster) {
+            String name = cluster.name();
+            return new Access(cluster.serviceName(), Names.elasticUser(name), "password", Names.httpCertificates(name));
+        }
+    }
+
+    /** Returns after its first requests to this index. It runs until it is stopped, or the namespace is deleted. */
     public static ServiceClient start(Cluster cluster, String index) {
-        cluster.namespace()
-                .apply(Template.fill(
-                        "parts/service-client.yaml",
-                        Map.of(
-                                "IMAGE", AVAILABLE.image(),
-                                "SERVICE", cluster.serviceName(),
-                                "INDEX", index,
-                                "USER_SECRET", Names.elasticUser(cluster.name()),
-                                "CERTIFICATES", Names.httpCertificates(cluster.name()))));
-        ServiceClient client = new ServiceClient(cluster.namespace());
+        return start(cluster.namespace(), AVAILABLE.image(), Access.of(cluster), index);
+    }
+
+    /** The same for a cluster of any operator. The image must have bash and curl. */
+    public static ServiceClient start(TestNamespace namespace, String image, Access access, String index) {
+        namespace.apply(Template.fill(
+                "parts/service-client.yaml",
+                Map.of(
+                        "IMAGE", image,
+                        "SERVICE", access.service(),
+                        "INDEX", index,
+                        "USER_SECRET", access.userSecret(),
+                        "PASSWORD_KEY", access.passwordKey(),
+                        "CERTIFICATES", access.certificates())));
+        ServiceClient client = new ServiceClient(namespace);
         client.awaitMoreThan(0);
         return client;
     }
 
     /** Asserts that it still sends requests, and that none has failed. */
     public void assertNoError() {
-        awaitMoreThan(results().size());
-        assertThat(results().stream().filter(result -> !result.equals(OK)))
+        awaitNextResult();
+        assertThat(failures(results()))
                 .as("failed requests of a client without retries")
                 .isEmpty();
+    }
+
+    /** Waits for the end of a request that may hang. */
+    public void awaitNextResult() {
+        awaitMoreThan(results().size());
+    }
+
+    public static List<String> failures(List<String> results) {
+        return results.stream().filter(result -> !result.equals(OK)).toList();
+    }
+
+    public void stop() {
+        pod().delete();
     }
 
     private void awaitMoreThan(int requests) {
@@ -51,14 +83,12 @@ public final class ServiceClient {
                 () -> results().size() > requests);
     }
 
-    private List<String> results() {
-        return namespace
-                .client()
-                .pods()
-                .inNamespace(namespace.name())
-                .withName(POD)
-                .getLog()
-                .lines()
-                .toList();
+    /** One line for each request so far. */
+    public List<String> results() {
+        return pod().getLog().lines().toList();
+    }
+
+    private PodResource pod() {
+        return namespace.client().pods().inNamespace(namespace.name()).withName(POD);
     }
 }

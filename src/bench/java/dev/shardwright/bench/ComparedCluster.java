@@ -1,0 +1,170 @@
+package dev.shardwright.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Pods;
+import dev.shardwright.e2e.harness.ServiceClient;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.http.ClusterClient;
+import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.elasticsearch.http.Request;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** A cluster of one of the two operators. The same code finds the end of each change for both, by asking Elasticsearch. */
+final class ComparedCluster implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+
+    private final Contender contender;
+    private final String name;
+    private final TestNamespace namespace;
+    private final PodTimeline timeline = new PodTimeline();
+    private final SharedIndexInformer<Pod> pods;
+    private List<HasMetadata> applied = List.of();
+
+    ComparedCluster(Contender contender, String name) {
+        this.contender = contender;
+        this.name = name;
+        this.namespace = contender.namespace();
+        this.pods = namespace.client().pods().inNamespace(namespace.name()).inform(timeline);
+    }
+
+    /**
+     * Applies a spec, and returns the seconds until all nodes have started since then and the cluster is green. Before it
+     * returns, it also waits for ready pods and for the operator, so that the next change does not pay for this one.
+     */
+    double change(Contender.Stage stage) {
+        String manifest = contender.manifest(name, stage);
+        List<String> old = nodes().stream().map(Pods::uid).toList();
+        Instant began = Instant.now();
+        timeline.begin(began);
+        applied = namespace.apply(manifest);
+        try {
+            FastWaiting.until("new pods", () -> all(pod -> !old.contains(Pods.uid(pod)) && pod.getStatus().getPodIP() != null));
+            awaitGreen(began);
+            double seconds = FastWaiting.seconds(began, Instant.now());
+            FastWaiting.until("ready pods", () -> all(Readiness::isPodReady));
+            Waiting.until("the status of " + name, TIMEOUT, () -> "", () -> contender.hasApplied(name));
+            Console.print("  %s, %s: green after %.1f s, reported after %.1f s"
+                    .formatted(contender.name(), stage, seconds, FastWaiting.seconds(began, Instant.now())));
+            return seconds;
+        } finally {
+            Console.print(timeline.toString());
+        }
+    }
+
+    /** The seconds from the last change until its first node was told to stop. */
+    double firstStop() {
+        return timeline.first(PodTimeline.Step.Stopping, nodeNames()).orElseThrow();
+    }
+
+    /** Whether the last change had a trial pod. */
+    boolean hadTrial() {
+        return timeline.first(PodTimeline.Step.Created, List.of(Names.trialPod(name, Contender.POOL)))
+                .isPresent();
+    }
+
+    /** Creates an index with a primary shard and a replica on each node, and starts a client that uses it. */
+    ServiceClient startClient(String index) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putObject("settings").put("number_of_shards", Contender.NODES).put("number_of_replicas", 1);
+        ClusterClient client = connect();
+        try {
+            answer(client.ask(Request.put("/" + index + "?wait_for_active_shards=all", body)));
+        } finally {
+            client.close();
+        }
+        String image = nodes().getFirst().getSpec().getContainers().getFirst().getImage();
+        return ServiceClient.start(namespace, image, contender.access(name), index);
+    }
+
+    /** The health is read last, so that it is one of the new nodes. */
+    private void awaitGreen(Instant startedAfter) {
+        ClusterClient client = connect();
+        try {
+            FastWaiting.until("green with new nodes", () -> {
+                long started = get(client, "/_nodes/jvm?filter_path=nodes.*.jvm.start_time_in_millis")
+                        .findValues("start_time_in_millis")
+                        .stream()
+                        .filter(time -> time.asLong() > startedAfter.toEpochMilli())
+                        .count();
+                if (started < Contender.NODES) {
+                    return false;
+                }
+                JsonNode health = get(client, "/_cluster/health");
+                return health.required("status").asText().equals("green")
+                        && health.required("number_of_nodes").asInt() == Contender.NODES;
+            });
+        } finally {
+            client.close();
+        }
+    }
+
+    /** Both operators create the Secrets before the pods. */
+    private ClusterClient connect() {
+        ServiceClient.Access access = contender.access(name);
+        List<Endpoint> endpoints = nodes().stream()
+                .map(pod -> new Endpoint(access.service(), pod.getStatus().getPodIP(), Names.HTTP_PORT))
+                .toList();
+        String password = namespace.secret(access.userSecret(), access.passwordKey());
+        String authority = namespace.secret(access.certificates(), "ca.crt");
+        return new ClusterClient(
+                new Target(endpoints, true, "elastic", password, List.of(authority), Optional.empty()),
+                new Limits(ANSWER, ANSWER));
+    }
+
+    private static JsonNode get(ClusterClient client, String path) {
+        return answer(client.ask(Request.get(path, JsonNode.class, root -> root)));
+    }
+
+    private static <T> T answer(Reply<T> reply) {
+        return reply.asOptional().orElseThrow(() -> new IllegalStateException(reply.toString()));
+    }
+
+    private boolean all(Predicate<Pod> condition) {
+        return nodes().stream().filter(condition).count() == Contender.NODES;
+    }
+
+    /** From a watch, so that polls send no request. */
+    private List<Pod> nodes() {
+        return pods.getStore().list().stream()
+                .filter(pod -> nodeNames().contains(Pods.name(pod)))
+                .toList();
+    }
+
+    private List<String> nodeNames() {
+        return IntStream.range(0, Contender.NODES)
+                .mapToObj(ordinal -> contender.statefulSet(name) + "-" + ordinal)
+                .toList();
+    }
+
+    /** Deletes the cluster. Its data is no longer needed, so its pods get no time for their stop delay. */
+    @Override
+    public void close() {
+        KubernetesClient client = namespace.client();
+        try (pods) {
+            applied.forEach(resource -> client.resource(resource).delete());
+            Waiting.until("the end of " + name, TIMEOUT, () -> "", () -> {
+                client.apps().statefulSets().inNamespace(namespace.name()).delete();
+                return client.pods().inNamespace(namespace.name()).withGracePeriod(1).delete().isEmpty();
+            });
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.e2e.harness.ServiceClient;
+import dev.shardwright.e2e.harness.TestNamespace;
+
+/** One of the two operators of {@link EckSection}. Both describe the same three nodes, in one pool. */
+interface Contender {
+    int NODES = 3;
+    String POOL = "node";
+
+    /** The specs that a cluster gets in a turn, in this order. */
+    enum Stage {
+        /** The defaults of the operator. */
+        Created,
+        /** The pod template has no stop delay. The pods that stop for this change still have the default one. */
+        WithoutStopDelay,
+        /** The same, and a restart is requested. */
+        Restarted
+    }
+
+    String name();
+
+    /** The namespace of its clusters. */
+    TestNamespace namespace();
+
+    OperatorProcess process();
+
+    /** The resource of a cluster, as YAML. */
+    String manifest(String cluster, Stage stage);
+
+    String statefulSet(String cluster);
+
+    ServiceClient.Access access(String cluster);
+
+    /** Whether the operator reports that it has applied the current spec. */
+    boolean hasApplied(String cluster);
+}

@@ -1,0 +1,72 @@
+package dev.shardwright.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.NodeMemory;
+import dev.shardwright.e2e.harness.ServiceClient;
+import dev.shardwright.e2e.harness.TestNamespace;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+/** Elastic's operator, with the resources that its users write. */
+record Eck(OperatorProcess process, TestNamespace namespace, String version) implements Contender {
+    /**
+     * ECK's first init container copies the plugins with a tenth of a processor. The test image has plugins and the official
+     * one has none, so that container gets the resources of the node.
+     */
+    private static final String MANIFEST = """
+            apiVersion: elasticsearch.k8s.elastic.co/v1
+            kind: Elasticsearch
+            metadata: {name: %1$s}
+            spec:
+              version: %2$s
+              nodeSets:
+              - name: node
+                count: %3$d
+                config: {node.roles: [master, data, ingest], node.store.allow_mmap: false}
+                podTemplate:
+                  metadata: {annotations: {bench/stage: %4$s}}
+                  spec:
+                    initContainers:
+                    - name: elastic-internal-init-filesystem
+                      resources: {requests: {cpu: 100m, memory: %5$s}, limits: {memory: %5$s}}
+                    containers:
+                    - name: elasticsearch
+                      env: [{name: ES_JAVA_OPTS, value: -Xms%6$s -Xmx%6$s}%7$s]
+                      resources: {requests: {cpu: 100m, memory: %5$s}, limits: {memory: %5$s}}
+                volumeClaimTemplates:
+                - metadata: {name: elasticsearch-data}
+                  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """;
+
+    private static final String NO_STOP_DELAY = ", {name: PRE_STOP_ADDITIONAL_WAIT_SECONDS, value: '0'}";
+
+    @Override
+    public String name() {
+        return "ECK";
+    }
+
+    @Override
+    public String manifest(String cluster, Stage stage) {
+        String delay = stage == Stage.Created ? "" : NO_STOP_DELAY;
+        return MANIFEST.formatted(cluster, version, NODES, stage, NodeMemory.LIMIT, NodeMemory.DEFAULT_HEAP, delay);
+    }
+
+    @Override
+    public String statefulSet(String cluster) {
+        return cluster + "-es-" + POOL;
+    }
+
+    @Override
+    public ServiceClient.Access access(String cluster) {
+        return new ServiceClient.Access(
+                cluster + "-es-http", cluster + "-es-elastic-user", "elastic", cluster + "-es-http-certs-public");
+    }
+
+    @Override
+    public boolean hasApplied(String cluster) {
+        String path = "/apis/elasticsearch.k8s.elastic.co/v1/namespaces/%s/elasticsearches/%s"
+                .formatted(namespace.name(), cluster);
+        JsonNode resource = Serialization.unmarshal(namespace.client().raw(path), JsonNode.class);
+        return resource.at("/status/phase").asText().equals("Ready")
+                && resource.at("/status/observedGeneration").equals(resource.at("/metadata/generation"));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.bench.Turns.Idle;
+import dev.shardwright.bench.Turns.Period;
+import dev.shardwright.bench.Turns.Restart;
+import dev.shardwright.bench.Turns.Turn;
+import dev.shardwright.e2e.harness.Figures;
+import dev.shardwright.e2e.harness.Requests;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Turns the single runs of {@link EckSection} into figures with goals. */
+final class EckFigures {
+    private final List<Run> ours;
+    private final List<Run> eck;
+    private final List<Line> lines = new ArrayList<>();
+
+    /**
+     * What was measured of one operator in one pair.
+     *
+     * @param writes the write requests of this operator; they may include those of other pairs
+     */
+    record Run(Turn turn, Idle idle, Requests writes) {
+        int writesIn(Period period) {
+            return writes.where(request -> period.contains(request.at())).size();
+        }
+    }
+
+    private EckFigures(List<Run> ours, List<Run> eck) {
+        this.ours = ours;
+        this.eck = eck;
+    }
+
+    /** @param pairs how many pairs were planned */
+    static List<Line> of(List<Run> ours, List<Run> eck, int pairs) {
+        EckFigures figures = new EckFigures(ours, eck);
+        figures.lines.add(Line.of("pairs", "pairs of runs", ours.size(), "", Goal.exactly(pairs)));
+        figures.creation();
+        figures.restarts();
+        figures.idle();
+        return List.copyOf(figures.lines);
+    }
+
+    private void creation() {
+        compare("green", "`apply` to green", "s", run -> run.turn().green(), Optional.of(Goal.atMost(0.8)));
+        compare("writes", "writes for a new cluster", "", run -> run.writesIn(run.turn().creation()), Optional.empty());
+    }
+
+    private void restarts() {
+        compare(
+                "defaults",
+                "rolling restart with the defaults",
+                "s",
+                run -> run.turn().withDefaults().seconds(),
+                Optional.of(Goal.atMost(0.45)));
+        long trials = ours.stream().filter(run -> run.turn().withDefaults().hadTrial()).count();
+        lines.add(Line.of("trials", "restarts that began with a trial pod", (double) trials, "", Goal.exactly(ours.size())));
+        lines.add(median("first-stop", "until the first node stops, median", "s", ours, run -> run.turn().withDefaults().firstStop()));
+        failures("defaults-failed", Turn::withDefaults, Optional.of(Goal.exactly(0)));
+        compare(
+                "no-delay",
+                "requested rolling restart without a stop delay",
+                "s",
+                run -> run.turn().withoutDelay().seconds(),
+                Optional.of(Goal.atMost(0.5)));
+        failures("no-delay-failed", Turn::withoutDelay, Optional.empty());
+    }
+
+    private void idle() {
+        String minutes = Figure.text(BenchSetting.GREEN_IDLE.number() / 60.0) + " idle minutes";
+        compare("idle-cpu", "CPU in " + minutes, "s", run -> run.idle().cpu(), Optional.of(Goal.atMost(1)));
+        compare("memory", "resident memory after them", "MB", run -> run.idle().memory(), Optional.of(Goal.atMost(2)));
+        int writes = ours.stream().mapToInt(run -> run.writesIn(run.idle().period())).sum();
+        lines.add(Line.of("idle-writes", "writes in all idle periods", writes, "", Goal.exactly(0)));
+    }
+
+    private void compare(String id, String what, String unit, ToDoubleFunction<Run> figure, Optional<Goal> ofRatio) {
+        lines.add(median(id, what + ", median", unit, ours, figure));
+        lines.add(median(id + "-eck", "the same for ECK", unit, eck, figure));
+        double ofEck = Figures.median(values(eck, figure));
+        // A very short idle period can be below the resolution of the processor time.
+        if (ofEck > 0) {
+            lines.add(Line.of(id + "-ratio", "ratio", Figures.median(values(ours, figure)) / ofEck, "", ofRatio));
+        }
+    }
+
+    private static Line median(String id, String what, String unit, List<Run> runs, ToDoubleFunction<Run> figure) {
+        List<Double> values = values(runs, figure);
+        return Line.of(id, what, Figures.median(values), unit)
+                .detail("runs: " + values.stream().map(Figure::text).toList());
+    }
+
+    private static List<Double> values(List<Run> runs, ToDoubleFunction<Run> figure) {
+        return runs.stream().map(figure::applyAsDouble).toList();
+    }
+
+    private void failures(String id, Function<Turn, Restart> restart, Optional<Goal> goal) {
+        lines.add(failures(id, "failed requests of a client without retries, in all runs", ours, restart, goal));
+        lines.add(failures(id + "-eck", "the same for ECK", eck, restart, Optional.empty()));
+    }
+
+    private static Line failures(
+            String id, String what, List<Run> runs, Function<Turn, Restart> restart, Optional<Goal> goal) {
+        List<Restart> restarts = runs.stream().map(Run::turn).map(restart).toList();
+        return Line.of(id, what, restarts.stream().mapToInt(Restart::failed).sum(), "", goal)
+                .detail("runs: "
+                        + restarts.stream()
+                                .map(one -> one.failed() + " of " + one.requests())
+                                .toList());
+    }
+}

@@ -1,0 +1,49 @@
+package dev.shardwright.bench;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sections of the benchmark, in the order in which they run and are shown. */
+final class Sections {
+    private Sections() {}
+
+    private static List<Section> usual() {
+        return List.of(new EckSection(), new StartSection(), new ShardsSection(), new ZonesSection(), new PreviewSection());
+    }
+
+    /** These are too long for every run. */
+    private static List<Section> onlyByName() {
+        return List.of(new ContentSection(), new WatchingSection());
+    }
+
+    private static Stream<Section> all() {
+        return Stream.concat(usual().stream(), onlyByName().stream());
+    }
+
+    static List<String> names() {
+        return all().map(Section::name).toList();
+    }
+
+    /**
+     * The sections with these names, or the usual ones if there is no name.
+     *
+     * @throws IllegalArgumentException if a name is unknown
+     */
+    static List<Section> select(List<String> names) {
+        for (String name : names) {
+            if (!names().contains(name)) {
+                throw new IllegalArgumentException(
+                        "SECTIONS: there is no section %s. Choose from %s (these run by default), and %s."
+                                .formatted(name, listed(usual()), listed(onlyByName())));
+            }
+        }
+        return names.isEmpty()
+                ? usual()
+                : all().filter(section -> names.contains(section.name())).toList();
+    }
+
+    private static String listed(List<Section> sections) {
+        return sections.stream().map(Section::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.ServiceClient;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.kubernetes.Names;
+
+/** This operator, as it is installed from deploy/. */
+record Shardwright(Installation installation, TestNamespace namespace, String version) implements Contender {
+    @Override
+    public String name() {
+        return "Shardwright";
+    }
+
+    @Override
+    public OperatorProcess process() {
+        return installation.process();
+    }
+
+    @Override
+    public String manifest(String cluster, Stage stage) {
+        ClusterManifest withoutDelay = ClusterManifest.load("mixed").named(cluster).withVersion(version);
+        return switch (stage) {
+            case Created -> withoutDelay.with(copy -> copy.spec().remove("update")).yaml();
+            case WithoutStopDelay -> withoutDelay.yaml();
+            case Restarted -> withoutDelay.put("/update/restartTrigger", "again").yaml();
+        };
+    }
+
+    @Override
+    public String statefulSet(String cluster) {
+        return Names.statefulSet(cluster, POOL);
+    }
+
+    @Override
+    public ServiceClient.Access access(String cluster) {
+        return ServiceClient.Access.of(namespace.cluster(cluster));
+    }
+
+    @Override
+    public boolean hasApplied(String cluster) {
+        return namespace.cluster(cluster).isSettled();
+    }
+}

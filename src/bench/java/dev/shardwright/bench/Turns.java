@@ -1,0 +1,95 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.bench.Contender.Stage;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.ServiceClient;
+import java.time.Instant;
+import java.util.List;
+
+/** The turns of one operator. The cluster of a turn stays until the next one, so that the operator can be measured while it is idle. */
+final class Turns implements AutoCloseable {
+    private static final String INDEX = "orders";
+
+    private final Contender contender;
+    private ComparedCluster cluster;
+    private int clusters;
+
+    /** A period in which the requests of the operator are counted. */
+    record Period(Instant from, Instant to) {
+        boolean contains(Instant time) {
+            return !time.isBefore(from) && !time.isAfter(to);
+        }
+    }
+
+    /**
+     * @param requests those of a client without retries
+     * @param failed how many of them have failed
+     */
+    record Restart(double seconds, double firstStop, boolean hadTrial, int requests, int failed) {}
+
+    /** @param green the seconds until the new cluster was green */
+    record Turn(double green, Period creation, Restart withDefaults, Restart withoutDelay) {}
+
+    /**
+     * @param cpu in seconds
+     * @param memory resident at the end, in MB
+     */
+    record Idle(double cpu, double memory, Period period) {}
+
+    Turns(Contender contender) {
+        this.contender = contender;
+    }
+
+    /** Creates a cluster that is not measured. */
+    void prepare() {
+        replaceCluster();
+        cluster.change(Stage.Created);
+    }
+
+    Turn take() {
+        replaceCluster();
+        Instant began = Instant.now();
+        double green = cluster.change(Stage.Created);
+        Period creation = new Period(began, Instant.now());
+        ServiceClient client = cluster.startClient(INDEX);
+        Turn turn = new Turn(green, creation, restart(Stage.WithoutStopDelay, client), restart(Stage.Restarted, client));
+        client.stop();
+        return turn;
+    }
+
+    private Restart restart(Stage stage, ServiceClient client) {
+        int earlier = client.results().size();
+        double seconds = cluster.change(stage);
+        client.awaitNextResult();
+        List<String> results = client.results().stream().skip(earlier).toList();
+        List<String> failures = ServiceClient.failures(results);
+        Console.print("  %d of %d requests have failed".formatted(failures.size(), results.size()));
+        failures.forEach(failure -> Console.print("    " + failure));
+        return new Restart(seconds, cluster.firstStop(), cluster.hadTrial(), results.size(), failures.size());
+    }
+
+    Idle idle() {
+        Pause.of(contender.name() + " ends its work", BenchSetting.REST.seconds());
+        OperatorProcess process = contender.process();
+        Instant from = Instant.now();
+        double before = process.cpu();
+        Pause.of(contender.name() + " is idle", BenchSetting.GREEN_IDLE.seconds());
+        Idle idle = new Idle(process.cpu() - before, process.memory(), new Period(from, Instant.now()));
+        Console.print("  %s, idle: %.2f s of CPU, %.0f MB".formatted(contender.name(), idle.cpu(), idle.memory()));
+        return idle;
+    }
+
+    private void replaceCluster() {
+        close();
+        clusters++;
+        cluster = new ComparedCluster(contender, "turn" + clusters);
+    }
+
+    @Override
+    public void close() {
+        if (cluster != null) {
+            cluster.close();
+            cluster = null;
+        }
+    }
+}
