@@ -48,7 +48,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
                 {"metadata": {"annotations": {"shardwright.dev/default-deletion-policy": null}},
                  "spec": {"deletionPolicy": "Delete"}}""");
 
-        String command = Files.readAllLines(Path.of("README.md")).stream()
+        String command = Files.readAllLines(Path.of("docs/installation.md")).stream()
                 .filter(line -> line.startsWith(UNINSTALL))
                 .findFirst()
                 .orElseThrow()
