@@ -39,7 +39,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("the README's uninstall command leaves every scheduled snapshot in the repository")
+    @DisplayName("the documented uninstall command leaves every scheduled snapshot in the repository")
     void uninstallCommandLeavesEveryScheduledSnapshot() throws IOException {
         schedule("template: {spec: {repositoryRef: {name: backups}, deletionPolicy: Delete}}");
         String ofThisVersion = night(0);
