@@ -66,10 +66,10 @@ public class OperatorBeans {
     @Produces
     @Singleton
     KubernetesClient client(KubernetesSerialization serialization, Config config) {
-        return new SeparateLeaseClient(new KubernetesClientBuilder()
+        return new KubernetesClientBuilder()
                 .withKubernetesSerialization(serialization)
                 .withConfig(config)
-                .build());
+                .build();
     }
 
     void close(@Disposes KubernetesClient client) {

@@ -269,7 +269,7 @@ class ManifestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get", "create", "update", "patch"})
+    @ValueSource(strings = {"get", "watch", "create", "update", "patch"})
     void operatorMayHoldItsLease(String verb) {
         assertThat(isAllowed(verb + " leases.coordination.k8s.io", NAMESPACE)).isTrue();
     }

@@ -34,6 +34,15 @@ class ReconcilerApiServerTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 
     @Test
+    void replicaThatWaitsForTheLeaseHasNoMetrics() {
+        assertThat(operator.metrics()).contains("shardwright_leader{} 1");
+
+        operator.standBy();
+
+        assertThat(operator.metrics()).isEmpty();
+    }
+
+    @Test
     void metricsFollowTheStatus() {
         create("es", SMALL);
         patiently().untilAsserted(() -> assertThat(operator.metrics())

@@ -171,6 +171,12 @@ final class RunningOperator implements AutoCloseable {
         return Map.copyOf(reconciles);
     }
 
+    /** Keeps the caches and reconciles nothing, as a replica does that waits for the lease. */
+    void standBy() {
+        operator.getRegisteredControllers()
+                .forEach(controller -> ((Controller<?>) controller).getEventProcessor().stop());
+    }
+
     /** The metrics in the text format of Prometheus. */
     String metrics() {
         StringBuilder text = new StringBuilder();

@@ -48,13 +48,13 @@ class LeaderChangeTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     /** Measured from the release of the lease. */
-    private static final Duration AFTER_A_CLEAN_STOP = Duration.ofSeconds(3);
+    private static final Duration AFTER_A_CLEAN_STOP = Duration.ofSeconds(2);
 
-    /** Measured from the last renewal. The lease lasts 15 seconds, and the other replica checks it every 3 seconds. */
+    /** Measured from the last renewal. The lease lasts 15 seconds, and the other replica then reads it every second. */
     private static final Duration AFTER_A_KILL = Duration.ofSeconds(18);
 
     @Test
-    @DisplayName("leader stopped five times during edits: the other replica takes over within 3 s, and they never"
+    @DisplayName("leader stopped five times during edits: the other replica takes over within 2 s, and they never"
             + " write at the same time")
     @Disturbs(Disturbance.OPERATOR)
     void cleanStop(
@@ -95,14 +95,13 @@ class LeaderChangeTest {
                     audit.of(Operator.USER, dead, first.at()).by(first.pod()).elections();
             Console.print("  %s crashed; first write by %s after %s".formatted(old, first.pod(), elections));
             assertThat(elections.size())
-                    .as("lease writes: one to acquire it, and one to release it first if the pod is the same")
-                    .isGreaterThanOrEqualTo(first.pod().equals(old) ? 2 : 1);
+                    .as("lease writes before the first other write")
+                    .isPositive();
         });
     }
 
     private static Requests writesSince(AuditLog audit, Instant from) {
-        return audit.of(Operator.USER, from, Instant.now()).writes().where(r -> !r.resource()
-                .equals("selfsubjectrulesreviews"));
+        return audit.of(Operator.USER, from, Instant.now()).writes();
     }
 
     private static void change(
@@ -181,7 +180,7 @@ class LeaderChangeTest {
         Requests all = audit.of(Operator.USER, from, Instant.now());
         Instant lastOld = last(all.by(oldName).writes());
         Requests others = all.where(r -> !r.pod().equals(oldName));
-        Instant firstNew = first(others.writes().where(r -> !r.resource().equals("selfsubjectrulesreviews")));
+        Instant firstNew = first(others.writes());
         assertThat(firstNew).as("first write of the new leader").isAfter(lastOld);
         // The last renewal may be earlier than the start of this method.
         Instant given = last(audit.of(Operator.USER, from.minus(SOON), Instant.now())

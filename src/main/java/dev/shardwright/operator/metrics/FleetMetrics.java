@@ -8,11 +8,12 @@ import dev.shardwright.operator.metrics.Column.Row;
 import dev.shardwright.operator.metrics.StatisticsCache.Numbers;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.RegisteredController;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.controller.ControllerEventSource;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,16 +93,20 @@ public final class FleetMetrics {
         });
     }
 
-    /** What the controllers have in their caches. They run only while this process is the leader. */
+    /** What the controllers have in their caches. A replica that waits for the lease has them too, and reports nothing. */
     private static Optional<List<CustomResource<?, ?>>> resources(Operator operator) {
-        List<? extends ControllerEventSource<?>> running = operator.getRegisteredControllers().stream()
-                .<ControllerEventSource<?>>map(controller ->
-                        ((Controller<?>) controller).getEventSourceManager().getControllerEventSource())
-                .filter(ControllerEventSource::isRunning)
-                .toList();
-        return Optional.of(running).filter(sources -> !sources.isEmpty()).map(sources -> sources.stream()
-                .flatMap(source -> source.list(resource -> true))
-                .<CustomResource<?, ?>>map(resource -> (CustomResource<?, ?>) resource)
-                .toList());
+        List<CustomResource<?, ?>> all = new ArrayList<>();
+        for (RegisteredController<?> registered : operator.getRegisteredControllers()) {
+            Controller<?> controller = (Controller<?>) registered;
+            if (!controller.getEventProcessor().isRunning()) {
+                return Optional.empty();
+            }
+            controller
+                    .getEventSourceManager()
+                    .getControllerEventSource()
+                    .list(resource -> true)
+                    .forEach(resource -> all.add((CustomResource<?, ?>) resource));
+        }
+        return Optional.of(all);
     }
 }

@@ -1,4 +1,4 @@
-package dev.shardwright.operator;
+package dev.shardwright.operator.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
-import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -19,8 +17,13 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
-class SeparateLeaseClientTest {
+class LeaseClientTest {
     private static final String LEASE = """
             {"apiVersion":"coordination.k8s.io/v1","kind":"Lease",
              "metadata":{"name":"leader","namespace":"system","resourceVersion":"1"},
@@ -42,8 +45,10 @@ class SeparateLeaseClientTest {
     private final Vertx shared = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final CompletableFuture<Void> eventsParsed = new CompletableFuture<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
     private HttpServer server;
     private KubernetesClient client;
+    private LeaseClient leases;
 
     @BeforeEach
     void keepTheSharedNetworkThreadBusy() throws IOException {
@@ -54,37 +59,28 @@ class SeparateLeaseClientTest {
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .withOauthToken("secret")
                 .build();
-        client = new SeparateLeaseClient(new KubernetesClientBuilder()
+        client = new KubernetesClientBuilder()
                 .withConfig(config)
                 .withHttpClientFactory(new VertxHttpClientFactory(shared))
-                .build());
+                .build();
+        leases = new LeaseClient(client, "system");
         shared.runOnContext(start -> eventsParsed.join());
     }
 
     @AfterEach
     void close() {
         eventsParsed.complete(null);
+        leases.close();
         client.close();
         shared.close();
         server.stop(0);
     }
 
     @Test
-    void theElectorRenewsTheLeaseWithTheSameCredentials() {
-        LeaseLock lock = new LeaseLock("system", "leader", "me");
-        LeaderElectionRecord held = lock.get(client);
-        lock.update(client, held);
-        assertThat(requests).containsExactly("GET lease, Bearer secret", "PATCH lease, Bearer secret");
-    }
+    void writesTheLeaseWithOneRequestAndTheSameCredentials() {
+        leases.write(leases.read().orElseThrow());
 
-    @Test
-    void theWatchdogReadsTheLease() {
-        assertThat(client.leases()
-                        .inNamespace("system")
-                        .withName("leader")
-                        .get()
-                        .getSpec())
-                .hasFieldOrPropertyWithValue("holderIdentity", "me");
+        assertThat(requests).containsExactly("GET lease, Bearer secret", "PUT lease, Bearer secret");
     }
 
     @Test
@@ -95,11 +91,21 @@ class SeparateLeaseClientTest {
                         .withName("node")
                         .get(),
                 Thread::startVirtualThread);
-        new LeaseLock("system", "leader", "me").get(client);
+        assertThat(leases.read()).isPresent();
         assertThat(requests).containsExactly("GET lease, Bearer secret");
 
         eventsParsed.complete(null);
         assertThat(pod.get().getMetadata().getName()).isEqualTo("node");
+    }
+
+    @Test
+    void startWaitsWhileTheApiServerIsUnavailable() throws InterruptedException {
+        failures.addAll(List.of(503, 429));
+        LeaseTimes quick = new LeaseTimes(Duration.ofSeconds(15), Duration.ofSeconds(3), Duration.ZERO);
+
+        new Election(leases, "me", quick, InstantSource.system(), cause -> {}).awaitApiServer();
+
+        assertThat(requests).hasSize(3);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -111,7 +117,7 @@ class SeparateLeaseClientTest {
                         exchange.getRequestHeaders().getFirst("Authorization")));
         byte[] body = (lease ? LEASE : POD).getBytes(StandardCharsets.UTF_8);
         try (exchange) {
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
+            exchange.sendResponseHeaders(Objects.requireNonNullElse(failures.poll(), HttpURLConnection.HTTP_OK), body.length);
             exchange.getResponseBody().write(body);
         }
     }
