@@ -20,9 +20,7 @@ class GuaranteeLinksTest {
     @Test
     void eachGuaranteeLinksToItsTests() throws IOException {
         List<String> rows = Files.readAllLines(PAGE).stream()
-                .dropWhile(line -> !line.equals(HEADER))
-                .skip(2)
-                .takeWhile(line -> !line.isBlank())
+                .filter(line -> line.startsWith("| ") && !line.equals(HEADER))
                 .toList();
         List<String> problems = new ArrayList<>();
         for (String row : rows) {
