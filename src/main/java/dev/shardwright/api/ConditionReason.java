@@ -58,14 +58,14 @@ public enum ConditionReason implements Reason {
             "an object that the operator needs to create already exists and does not belong to this cluster, or new"
                     + " nodes of a pool would use volume claims that do not belong to it",
             "delete or rename the object, or give the cluster another name. If an earlier ElasticCluster of this name left"
-                    + " it: [adopt it](operations.md#objects-that-an-earlier-resource-left). For claims:"
-                    + " [bootstrap.md](bootstrap.md#volume-claims-of-others)"),
+                    + " it: [adopt it](delete-a-cluster.md#objects-that-an-earlier-resource-left). For claims:"
+                    + " [claims of others](volumes.md#volume-claims-of-others)"),
     UpgradeBlocked(
             Stalled,
             "True",
             "`spec.version` has another major version, and the cluster cannot run it yet, or that is not known. No node was"
                     + " changed",
-            "the message lists all obstacles, and what to do; see [upgrades](changing-a-cluster.md#upgrades). To stay with the"
+            "the message lists all obstacles, and what to do; see [upgrades](upgrade-elasticsearch.md). To stay with the"
                     + " running version, set `spec.version` back"),
     NodesFailing(
             Stalled,
@@ -92,13 +92,13 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "the storage driver cannot enlarge a volume to `storage.size`; the message quotes it",
-            "correct the cause, or [take the size back](operations.md#volumes-that-do-not-grow)"),
+            "correct the cause, or [take the size back](volumes.md#volumes-that-do-not-grow)"),
     VolumeModificationFailed(
             Stalled,
             "True",
             "volumes do not get `storage.volumeAttributesClassName`: Kubernetes does not support the field, the class"
                     + " does not exist, or the storage driver refuses it",
-            "see [attributes of volumes](operations.md#attributes-of-volumes). Other changes are still applied"),
+            "see [attributes of volumes](volumes.md#change-iops-or-throughput). Other changes are still applied"),
     PodsNotTerminating(
             Stalled,
             "True",
@@ -119,7 +119,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "nodes run another version than `spec.version`, because the image has another one. This blocks no change",
-            "change `image` or `version`, see [upgrades](changing-a-cluster.md#upgrades)"),
+            "change `image` or `version`, see [upgrades](upgrade-elasticsearch.md)"),
     WritesBlocked(
             Stalled,
             "True",
@@ -128,7 +128,7 @@ public enum ConditionReason implements Reason {
     NoProgress(
             Stalled,
             "True",
-            "the cluster does not match its spec or does not answer, and has made no [progress](operations.md#when-a-wait-becomes-stalled) for 14 minutes",
+            "the cluster does not match its spec or does not answer, and has made no [progress](waits.md#when-a-wait-becomes-stalled) for 14 minutes",
             "the message says what it waits for"),
     NodesNotReady(
             Stalled,
@@ -150,20 +150,20 @@ public enum ConditionReason implements Reason {
             "True",
             "a node cannot be drained: because of replicas, allocation filters or disk space, the other nodes"
                     + " cannot take its shards",
-            "the message names the index and what to do; see [the rules](changing-a-cluster.md#the-rules)"),
+            "the message names the index and what to do; see [the rules](waits.md#the-rules)"),
     OnlyCopyOfShard(
             Stalled,
             "True",
             "a node cannot be restarted: it holds the only started copy of a shard",
             "add a replica to the index, or accept that it is unavailable during the restart:"
-                    + " [ignoreRules](changing-a-cluster.md#ignoring-a-rule)"),
+                    + " [ignoreRules](waits.md#ignore-a-rule)"),
     DataWouldBeLost(
             Stalled,
             "True",
             "somebody deleted the volume claim of a running node, and no other node has all of its data. When the pod stops,"
                     + " Kubernetes deletes the volume. Or a volume [must be replaced](hosts.md), and it has the only copy of a"
                     + " shard or belongs to the only master node",
-            "act now, and do not stop the pod: see [deleted volume claims](operations.md#deleted-volume-claims)"),
+            "act now, and do not stop the pod: see [deleted volume claims](volumes.md#deleted-volume-claims)"),
     KeptVolumesWithoutMaster(
             Stalled,
             "True",
@@ -176,7 +176,7 @@ public enum ConditionReason implements Reason {
             "master nodes use too few of the volumes that hold the cluster state: a pool of master nodes was"
                     + " renamed or has fewer nodes than before, or a majority of the volumes is lost",
             "the message lists the volumes in use, kept volumes without a node, and new volumes. See"
-                    + " [bootstrap.md](bootstrap.md#masters-that-cannot-elect)"),
+                    + " [the runbook](no-master.md#masters-that-cannot-elect)"),
     ClaimsOfDifferentClusters(
             Stalled,
             "True",
@@ -225,7 +225,7 @@ public enum ConditionReason implements Reason {
             Ready,
             "False",
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
-            "the message says how many have moved, and what happens next. See [takeover](bootstrap.md#takeover)"),
+            "the message says how many have moved, and what happens next. See [takeover](takeover.md#the-field-spectakeover)"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
             Ready,
@@ -288,7 +288,7 @@ public enum ConditionReason implements Reason {
             Reconciling,
             "True",
             "the message says what is being changed, or why it has to wait",
-            "see the [plan](operations.md#plan)"),
+            "see the [plan](waits.md#the-plan)"),
     ApiServerError(
             Reconciling,
             "True",
@@ -301,7 +301,7 @@ public enum ConditionReason implements Reason {
             Reconciling,
             "False",
             "the spec is applied, but nodes report another version, heap, role, plugin or setting. This blocks no change",
-            "the message names each difference, see [what is compared](changing-a-cluster.md#what-runs)"),
+            "the message names each difference, see [what is compared](changing-a-cluster.md#nodes-that-differ-from-the-spec)"),
     Paused(
             Reconciling,
             "False",
@@ -317,7 +317,7 @@ public enum ConditionReason implements Reason {
             Bootstrapped,
             "False",
             "kept volumes are inspected before a cluster is formed or adopted",
-            "see [bootstrap.md](bootstrap.md#the-rules)"),
+            "see [the runbook](no-master.md#a-cluster-that-does-not-form)"),
     Forming(Bootstrapped, "False", "the first master nodes elect a master", "wait. If they cannot, `Stalled` says why"),
     Formed(Bootstrapped, "True", "the cluster has formed with this resource", "no action needed"),
     Adopted(Bootstrapped, "True", "the cluster was adopted from kept volumes", "no action needed"),
@@ -411,7 +411,7 @@ public enum ConditionReason implements Reason {
             Overridden,
             "True",
             "`update.ignoreRules` disables rules of the plan",
-            "[remove them](changing-a-cluster.md#ignoring-a-rule) when the change is done"),
+            "[remove them](waits.md#ignore-a-rule) when the change is done"),
 
     NoObstacles(
             Upgradeable,
@@ -431,7 +431,7 @@ public enum ConditionReason implements Reason {
 
     private static final class Help {
         private static final String CLAIMS =
-                "see [bootstrap.md](bootstrap.md#when-it-is-stuck) before you delete anything";
+                "see [the runbook](no-master.md#a-cluster-that-does-not-form) before you delete anything";
         private static final String CAPACITY =
                 "enlarge `storage.size`, add nodes, or delete data. [`plan`](capacity.md) calculates how much you need";
         private static final String WAKE = "to start the nodes, set `hibernate: false`";
