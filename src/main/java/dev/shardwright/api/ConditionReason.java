@@ -225,7 +225,7 @@ public enum ConditionReason implements Reason {
             Ready,
             "False",
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
-            "the message says how many have moved, and what happens next. See [takeover](takeover.md#the-field-spectakeover)"),
+            "the message says how many have moved, and what happens next. See [takeover](takeover.md#while-spectakeover-is-set)"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
             Ready,
