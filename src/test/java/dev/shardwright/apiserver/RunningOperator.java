@@ -17,6 +17,7 @@ import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.content.ClusterContentReconciler;
 import dev.shardwright.kibana.KibanaReconciler;
 import dev.shardwright.kubernetes.OperatorSettings;
+import dev.shardwright.kubernetes.reconcile.ReconcileQueue;
 import dev.shardwright.lifecycle.IndexLifecycleReconciler;
 import dev.shardwright.operator.metrics.FleetMetrics;
 import dev.shardwright.snapshot.backup.SnapshotReconciler;
@@ -31,6 +32,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
@@ -110,7 +112,7 @@ final class RunningOperator implements AutoCloseable {
                 .withInformerStoppedHandler(this::informerStopped)
                 // A write after the stop would be counted as a write of the next operator.
                 .withReconciliationTerminationTimeout(Duration.ofSeconds(30))
-                .withMetrics(new Metrics() {
+                .withMetrics(new AggregatedMetrics(List.of(new Metrics() {
                     @Override
                     public void reconciliationExecutionStarted(HasMetadata resource, Map<String, Object> metadata) {
                         String name = resource.getMetadata().getName();
@@ -134,7 +136,7 @@ final class RunningOperator implements AutoCloseable {
                             throw new IllegalStateException("the reconcile ended with " + e, e);
                         }
                     }
-                }));
+                }, new ReconcileQueue()))));
         register(ElasticCluster.class, reconciler);
         register(SnapshotRepository.class, repositories);
         register(Snapshot.class, snapshots);

@@ -26,6 +26,9 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
     private final Function<HasMetadata, Optional<String>> label;
     private final Map<ResourceID, Set<String>> names = new ConcurrentHashMap<>();
 
+    /** The UIDs of the objects of the first list, until their events have arrived. */
+    private final Set<String> listed = ConcurrentHashMap.newKeySet();
+
     IndexedInformer(
             InformerEventSourceConfiguration.Builder<T> informer,
             EventSourceContext<P> context,
@@ -37,6 +40,8 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
                         .build(),
                 context);
         this.label = label;
+        // Each resource is reconciled after the start anyway. These events would make all of them look changed.
+        setOnAddFilter(object -> !listed.remove(object.getMetadata().getUid()));
     }
 
     /** The objects with the label of the resource, sorted by name. */
@@ -62,7 +67,10 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
     public synchronized void start() {
         super.start();
         // The first reconcile can begin before the events of these objects.
-        list().forEach(this::index);
+        list().forEach(object -> {
+            index(object);
+            listed.add(object.getMetadata().getUid());
+        });
     }
 
     @Override
