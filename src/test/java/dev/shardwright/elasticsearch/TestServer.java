@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -24,6 +25,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 
 /** An HTTP server that answers every request the same way and records the requests. */
 final class TestServer implements AutoCloseable {
@@ -60,7 +64,26 @@ final class TestServer implements AutoCloseable {
 
     static TestServer tls(IssuedCertificate certificate) throws Exception {
         HttpsServer server = HttpsServer.create(loopback(), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(context(certificate)));
+        server.setHttpsConfigurator(new HttpsConfigurator(context(certificate, null)));
+        return new TestServer(server);
+    }
+
+    /** The server asks for a client certificate, and accepts those of this authority. */
+    static TestServer mutualTls(IssuedCertificate certificate, String authorityPem) throws Exception {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        store.setCertificateEntry("authority", certificate(authorityPem));
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        HttpsServer server = HttpsServer.create(loopback(), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(context(certificate, trust.getTrustManagers())) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setNeedClientAuth(true);
+                connection.setSSLParameters(parameters);
+            }
+        });
         return new TestServer(server);
     }
 
@@ -103,10 +126,13 @@ final class TestServer implements AutoCloseable {
         exchange.getResponseBody().write(bytes);
     }
 
-    private static SSLContext context(IssuedCertificate issued) throws Exception {
-        Certificate certificate = CertificateFactory.getInstance("X.509")
-                .generateCertificate(
-                        new ByteArrayInputStream(issued.certificatePem().getBytes(StandardCharsets.US_ASCII)));
+    private static Certificate certificate(String pem) throws Exception {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private static SSLContext context(IssuedCertificate issued, TrustManager[] trust) throws Exception {
+        Certificate certificate = certificate(issued.certificatePem());
         String base64 = issued.privateKeyPem().replaceAll("-----[A-Z ]+-----|\\s", "");
         PrivateKey key = KeyFactory.getInstance("EC")
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64)));
@@ -117,7 +143,7 @@ final class TestServer implements AutoCloseable {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, password);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
+        context.init(keys.getKeyManagers(), trust, null);
         return context;
     }
 }

@@ -29,8 +29,11 @@ public final class ClusterClient {
     private static final int ATTEMPTS = 3;
 
     private final Limits limits;
+    private final RunningRequests requests = new RunningRequests();
     private State state;
-    private Optional<Endpoint> preferred = Optional.empty();
+    /** The next node, while the last request of this client has failed. */
+    private Optional<Endpoint> afterFailure = Optional.empty();
+
     private boolean closed;
 
     /** @param limits how long calls may take */
@@ -61,7 +64,10 @@ public final class ClusterClient {
         if (closed || target.equals(state.target())) {
             return;
         }
-        if (target.sharesConnectionsWith(state.target())) {
+        boolean areOutdated = state.connections()
+                .filter(connections -> connections.areOutdatedFor(target, limits.longest()))
+                .isPresent();
+        if (target.sharesConnectionsWith(state.target()) && !areOutdated) {
             RequestCredentials credentials = credentials(target.authentication());
             state = new State(target, credentials, state.connections(), state.error());
             return;
@@ -73,8 +79,11 @@ public final class ClusterClient {
 
     /** See {@link ElasticsearchApi.Connection#close}. */
     public synchronized void close() {
-        closed = true;
-        state.connections().ifPresent(Connections::abort);
+        if (!closed) {
+            closed = true;
+            requests.cancel();
+            state.connections().ifPresent(Connections::release);
+        }
     }
 
     /** The endpoint of the target whose host name is that of this pod. */
@@ -93,7 +102,7 @@ public final class ClusterClient {
     public <T> Reply<T> askAndStay(Endpoint endpoint, Request<T> request) {
         Reply<T> reply = askOnly(endpoint, request);
         if (reply instanceof Reply.Answer) {
-            prefer(endpoint);
+            answered(endpoint);
         }
         return reply;
     }
@@ -131,16 +140,16 @@ public final class ClusterClient {
     private <T> Reply<T> askOneAfterTheOther(State now, Connections connections, Request<T> request) {
         long end = System.nanoTime() + limits.of(request.kind()).toNanos();
         List<Endpoint> endpoints = now.target().endpoints();
-        int first = Math.max(0, preferred().map(endpoints::indexOf).orElse(0));
+        int first = Math.max(0, preferred(connections).map(endpoints::indexOf).orElse(0));
         int attempts = Math.min(ATTEMPTS, endpoints.size());
         for (int attempt = 1; ; attempt++) {
             int index = (first + attempt - 1) % endpoints.size();
             Reply<T> reply = ask(now, connections, endpoints.get(index), request, left(end));
             if (!(reply instanceof Failure<T> failure)) {
-                prefer(endpoints.get(index));
+                answered(endpoints.get(index));
                 return reply;
             }
-            prefer(endpoints.get((index + 1) % endpoints.size()));
+            continueWith(endpoints.get((index + 1) % endpoints.size()));
             boolean again = attempt < attempts
                     && wasNotSent(failure.problem())
                     && left(end).compareTo(MIN_TIME_FOR_RETRY) > 0
@@ -160,8 +169,8 @@ public final class ClusterClient {
                         .map(proxy -> " (through the proxy " + proxy.host().toHostString() + ")")
                         .orElse("");
         try {
-            NodeClient node =
-                    new NodeClient(connections.client(), target, now.credentials(), endpoint, limit, request.kind());
+            NodeClient node = new NodeClient(
+                    connections.client(), requests, target, now.credentials(), endpoint, limit, request.kind());
             return Reply.answer(request.call().at(node));
         } catch (RawError.Thrown e) {
             return request.errors()
@@ -182,12 +191,17 @@ public final class ClusterClient {
         return Duration.ofNanos(Math.max(1, end - System.nanoTime()));
     }
 
-    private synchronized Optional<Endpoint> preferred() {
-        return preferred;
+    private synchronized Optional<Endpoint> preferred(Connections connections) {
+        return afterFailure.or(connections::lastAnswered);
     }
 
-    private synchronized void prefer(Endpoint endpoint) {
-        preferred = Optional.of(endpoint);
+    private synchronized void answered(Endpoint endpoint) {
+        afterFailure = Optional.empty();
+        state.connections().ifPresent(connections -> connections.answered(endpoint));
+    }
+
+    private synchronized void continueWith(Endpoint endpoint) {
+        afterFailure = Optional.of(endpoint);
     }
 
     private static RequestCredentials credentials(Authentication authentication) {

@@ -39,6 +39,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
  */
 record NodeClient(
         CloseableHttpClient http,
+        RunningRequests running,
         Target target,
         RequestCredentials credentials,
         Endpoint endpoint,
@@ -65,6 +66,7 @@ record NodeClient(
         }
         HttpHost host = host();
         FutureTask<T> task = new FutureTask<>(() -> exchange(host, request, body, reader));
+        running.add(request);
         Thread.ofVirtual().name("elasticsearch-request").start(task);
         try {
             return task.get(time.toNanos(), TimeUnit.NANOSECONDS);
@@ -75,6 +77,8 @@ record NodeClient(
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw abandoned(task, request);
+        } finally {
+            running.remove(request);
         }
     }
 

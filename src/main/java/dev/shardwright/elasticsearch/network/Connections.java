@@ -2,10 +2,14 @@ package dev.shardwright.elasticsearch.network;
 
 import dev.shardwright.certificates.TlsTrust;
 import dev.shardwright.certificates.TlsTrust.UnreadableCertificateException;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
@@ -22,24 +26,49 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The connections to one cluster with one trust. When the trust changes, the old connections stay open until the last
- * request that uses them has ended. The client has no threads, and no redirects, cookies or retries.
+ * The connections to one cluster with one trust. Polls, workflows and ElasticUsers share those to a managed cluster, so it
+ * usually needs only one. When the trust changes, the old connections stay open until the last request that uses them has
+ * ended. The client has no threads, and no redirects, cookies or retries.
  */
 public final class Connections {
     private static final Timeout CONNECT = Timeout.ofSeconds(2);
     private static final TimeValue IDLE_LIMIT = TimeValue.ofSeconds(30);
     private static final TimeValue CHECK_WHEN_IDLE = TimeValue.ofSeconds(1);
     private static final TimeValue LIFETIME = TimeValue.ofMinutes(10);
-    private static final int PER_NODE = 4;
-    private static final int TOTAL = 8;
+    /** More than all clients of a cluster use at the same time, so that slow requests of workflows delay no poll. */
+    private static final int PER_NODE = 16;
+
+    private static final int TOTAL = 32;
+    /** For headers, and for small parts of a body. The TLS socket has its own buffers. */
+    private static final int BUFFER_BYTES = 1024;
+
     private static final int LINE_LIMIT = 16 * 1024;
     private static final int HEADER_LIMIT = 100;
 
+    /** Its lock also guards the number of users of all connections. */
+    private static final Map<Sharing, Connections> SHARED = new HashMap<>();
+
+    private final Optional<Sharing> sharing;
     private final PoolingHttpClientConnectionManager pool;
     private final CloseableHttpClient client;
     private int users = 1; // the one that opened them
 
-    private Connections(PoolingHttpClientConnectionManager pool) {
+    private volatile Optional<Endpoint> lastAnswered = Optional.empty();
+
+    /** @param domain that of the pods of one cluster */
+    private record Sharing(String domain, boolean tls, Trust trust, Duration longest) {
+        /** Empty for an external cluster: every user can name its address, and could occupy the connections of others. */
+        static Optional<Sharing> of(Target target, Duration longest) {
+            return target.endpoints().stream()
+                    .findFirst()
+                    .filter(node -> node.address().isPresent() && node.hostName().contains("."))
+                    .map(node -> node.hostName().substring(node.hostName().indexOf('.')))
+                    .map(domain -> new Sharing(domain, target.tls(), target.trust(), longest));
+        }
+    }
+
+    private Connections(Optional<Sharing> sharing, PoolingHttpClientConnectionManager pool) {
+        this.sharing = sharing;
         this.pool = pool;
         ProxyRoutes routes = new ProxyRoutes(HttpProxies.current());
         this.client = HttpClients.custom()
@@ -53,6 +82,8 @@ public final class Connections {
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
                 .disableAuthCaching()
+                // Otherwise a connection with a client certificate is never used again.
+                .disableConnectionState()
                 .disableCookieManagement()
                 // Otherwise it loads the list of all public suffixes, which is for cookies only.
                 .setDefaultCookieSpecRegistry(name -> null)
@@ -60,14 +91,45 @@ public final class Connections {
                 .build();
     }
 
-    /** @param longest how long a node may be silent at most */
+    /**
+     * Begins a use of the connections to a cluster.
+     *
+     * @param longest how long a node may be silent at most
+     */
     public static Connections open(Target target, Duration longest) throws UnreadableCertificateException {
+        Optional<Sharing> sharing = Sharing.of(target, longest);
+        synchronized (SHARED) {
+            Optional<Connections> existing = sharing.map(SHARED::get).filter(Connections::acquire);
+            if (existing.isPresent()) {
+                return existing.get();
+            }
+        }
+        Connections created = new Connections(sharing, pool(target, longest));
+        Connections used = created.share();
+        if (used != created) {
+            created.release();
+        }
+        return used;
+    }
+
+    /** Returns the connections of another client if it has opened them meanwhile. */
+    private Connections share() {
+        synchronized (SHARED) {
+            return sharing.map(key -> SHARED.putIfAbsent(key, this))
+                    .filter(Connections::acquire)
+                    .orElse(this);
+        }
+    }
+
+    private static PoolingHttpClientConnectionManager pool(Target target, Duration longest)
+            throws UnreadableCertificateException {
         PoolingHttpClientConnectionManagerBuilder pool = PoolingHttpClientConnectionManagerBuilder.create()
                 .setMaxConnPerRoute(PER_NODE)
                 .setMaxConnTotal(TOTAL)
                 .setDnsResolver(new NameLookup(InetAddress::getAllByName))
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(Http1Config.custom()
+                                .setBufferSize(BUFFER_BYTES)
                                 .setMaxLineLength(LINE_LIMIT)
                                 .setMaxHeaderCount(HEADER_LIMIT)
                                 .build())
@@ -90,38 +152,54 @@ public final class Connections {
             pool.setTlsSocketStrategy(
                     new DefaultClientTlsStrategy(trust.context(), HostnameVerificationPolicy.CLIENT, trust.verifier()));
         }
-        return new Connections(pool.build());
+        return pool.build();
     }
 
     public CloseableHttpClient client() {
         return client;
     }
 
+    /** Whether {@link #open} would share other connections for this target, for example since it has addresses. */
+    public boolean areOutdatedFor(Target target, Duration longest) {
+        Optional<Sharing> wanted = Sharing.of(target, longest);
+        return wanted.isPresent() && !wanted.equals(sharing);
+    }
+
+    /** The node that has answered last, to any client. A connection to it is probably open. */
+    public Optional<Endpoint> lastAnswered() {
+        return lastAnswered;
+    }
+
+    public void answered(Endpoint node) {
+        lastAnswered = Optional.of(node);
+    }
+
     /** Begins a use. False when the connections are closed. */
-    public synchronized boolean acquire() {
-        if (users == 0) {
-            return false;
+    public boolean acquire() {
+        synchronized (SHARED) {
+            if (users == 0) {
+                return false;
+            }
+            users++;
+            return true;
         }
-        users++;
-        return true;
     }
 
     /** Ends a use. The last one closes the connections. */
-    public synchronized void release() {
-        users--;
-        if (users == 0) {
-            client.close(CloseMode.IMMEDIATE);
+    public void release() {
+        synchronized (SHARED) {
+            users--;
+            if (users > 0) {
+                return;
+            }
+            sharing.ifPresent(key -> SHARED.remove(key, this));
         }
+        client.close(CloseMode.IMMEDIATE);
     }
 
     /** Closes idle connections. There is no thread that would do it later. */
     public void closeIdle() {
         pool.closeExpired();
         pool.closeIdle(IDLE_LIMIT);
-    }
-
-    /** Cancels requests in progress. */
-    public void abort() {
-        client.close(CloseMode.IMMEDIATE);
     }
 }
