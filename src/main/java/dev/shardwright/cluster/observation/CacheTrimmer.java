@@ -3,6 +3,7 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.cluster.resources.PodFiles;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.cache.Interner;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -16,13 +17,12 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 
 /** Removes the parts of cached objects that the operator does not read: the caches use most of its memory. */
 final class CacheTrimmer {
+    /** The containers of a thousand clusters are nearly all equal. */
     private final Interner<Container> containers = new Interner<>();
     private final Interner<String> texts = new Interner<>();
 
@@ -88,25 +88,6 @@ final class CacheTrimmer {
                 pod.getInitContainers().stream().map(containers::of).toList());
         if (template.getMetadata() != null && template.getMetadata().getAnnotations() != null) {
             template.getMetadata().getAnnotations().replaceAll((name, text) -> texts.of(text));
-        }
-    }
-
-    /**
-     * Stores equal values in memory only once, while they are used. This is for values that do not change and that many
-     * objects contain: the containers of a thousand clusters are nearly all equal.
-     */
-    public static final class Interner<T> {
-        private final Map<T, WeakReference<T>> known = new WeakHashMap<>();
-
-        /** The common instance of all equal values. */
-        public synchronized T of(T value) {
-            WeakReference<T> earlier = known.get(value);
-            T shared = earlier == null ? null : earlier.get();
-            if (shared != null) {
-                return shared;
-            }
-            known.put(value, new WeakReference<>(value));
-            return value;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
@@ -17,6 +18,9 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
      */
     public static final long PAGE = 200;
 
+    /** Up to six controllers cache the same resource. Only the same version of it is equal, because of its metadata. */
+    private static final Interner<HasMetadata> RESOURCES = new Interner<>();
+
     private final Consumer<? super R> trimmer;
 
     public TrimmedItemStore() {
@@ -32,14 +36,19 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
     @Override
     public R put(String key, R object) {
         trimmer.accept(object);
-        return super.put(key, trimmed(object));
+        return super.put(key, shared(trimmed(object)));
     }
 
-    /** The object without managed fields, and without reserved memory for fields that it does not have. */
+    @SuppressWarnings("unchecked") // Equal resources have the same kind.
+    private R shared(R object) {
+        return object instanceof CustomResource ? (R) RESOURCES.of(object) : object;
+    }
+
+    /** The object without managed fields, in a compact form that cannot be changed. */
     public static <R extends HasMetadata> R trimmed(R object) {
         // ClientJson does not read managed fields. This also frees their empty list.
         object.getMetadata().setManagedFields(List.of());
-        UnknownFields.share(object);
+        Compaction.apply(object);
         return object;
     }
 }

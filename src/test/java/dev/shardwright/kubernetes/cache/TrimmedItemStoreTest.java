@@ -2,8 +2,10 @@ package dev.shardwright.kubernetes.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 
 class TrimmedItemStoreTest {
@@ -47,5 +49,36 @@ class TrimmedItemStoreTest {
         Secret first = secret();
         store.put("search/es-ca", first);
         assertThat(store.put("search/es-ca", secret())).isSameAs(first);
+    }
+
+    @Test
+    void cachesShareTheSameVersionOfAResource() {
+        TrimmedItemStore<ElasticCluster> one = new TrimmedItemStore<>();
+        TrimmedItemStore<ElasticCluster> other = new TrimmedItemStore<>();
+        one.put("es", cluster(1, "1Gi"));
+        other.put("es", cluster(1, "1Gi"));
+
+        assertThat(other.get("es")).isSameAs(one.get("es"));
+    }
+
+    /** These quantities are equal, but give pods another revision. */
+    @Test
+    void anotherVersionWithAnEqualSpecIsNotShared() {
+        TrimmedItemStore<ElasticCluster> one = new TrimmedItemStore<>();
+        TrimmedItemStore<ElasticCluster> other = new TrimmedItemStore<>();
+        ElasticCluster changed = cluster(2, "1024Mi");
+        one.put("es", cluster(1, "1Gi"));
+        other.put("es", changed);
+
+        assertThat(other.get("es")).isSameAs(changed);
+    }
+
+    private static ElasticCluster cluster(int version, String size) {
+        return Serialization.unmarshal("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: ElasticCluster
+                metadata: {name: es, namespace: prod, uid: u, resourceVersion: '%d'}
+                spec: {version: 8.19.21, nodePools: [{name: all, replicas: 1, storage: {size: %s}}]}
+                """.formatted(version, size), ElasticCluster.class);
     }
 }

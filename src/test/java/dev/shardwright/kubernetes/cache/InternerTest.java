@@ -1,8 +1,7 @@
-package dev.shardwright.cluster.observation;
+package dev.shardwright.kubernetes.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.cluster.observation.CacheTrimmer.Interner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
