@@ -3,11 +3,14 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +24,9 @@ import java.util.function.Consumer;
 public final class ClusterDirectory {
     private final Map<ResourceID, Entry> entries = new ConcurrentHashMap<>();
     private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<ResourceID, Instant> firstReconciles = new ConcurrentHashMap<>();
     private final Realms realms = new Realms();
+    private volatile Consumer<ResourceID> reconcile = cluster -> {};
     /** Empty in a process without the controller of ElasticClusters. */
     private volatile Optional<Cache<ElasticCluster>> resources = Optional.empty();
 
@@ -54,11 +59,24 @@ public final class ClusterDirectory {
 
     /** Calls {@code changed} with each of these resources whose cluster has changed or was deleted. It must not block. */
     public <R extends CustomResource<? extends HasCluster, ?>> void onChange(
-            Cache<R> dependents, Consumer<ResourceID> changed) {
-        listeners.add(cluster -> dependents
-                .list(r -> ClusterResources.cluster(r).contains(cluster))
+            IndexerResourceCache<R> dependents, Consumer<ResourceID> changed) {
+        CacheIndex<R> byCluster = new CacheIndex<>(dependents, "cluster-directory", resource -> ClusterResources.cluster(resource)
+                .stream()
+                .map(CacheIndex::key)
+                .toList());
+        listeners.add(cluster -> byCluster.find(List.of(CacheIndex.key(cluster))).stream()
                 .map(ResourceID::fromResource)
                 .forEach(changed));
+    }
+
+    /** When this process has first reconciled a cluster; empty if it has not yet. */
+    public Optional<Instant> firstReconcile(ResourceID cluster) {
+        return Optional.ofNullable(firstReconciles.get(cluster));
+    }
+
+    /** Puts a cluster before those that seem unchanged, because another resource waits for it. */
+    public void requestReconcile(ResourceID cluster) {
+        reconcile.accept(cluster);
     }
 
     /** The ElasticCluster in the cache of its controller, also if it was not reconciled yet. */
@@ -71,8 +89,16 @@ public final class ClusterDirectory {
         return !(resources.orElse(null) instanceof AbstractEventSource<?, ?> source) || source.isRunning();
     }
 
-    void readFrom(Cache<ElasticCluster> cache) {
-        resources = Optional.of(cache);
+    /** @param reconcile requests a reconcile of a cluster */
+    void connect(Cache<ElasticCluster> cache, Consumer<ResourceID> reconcile) {
+        this.resources = Optional.of(cache);
+        this.reconcile = reconcile;
+    }
+
+    void reconciled(ResourceID id, Instant now) {
+        if (resource(id).isPresent()) {
+            firstReconciles.putIfAbsent(id, now);
+        }
     }
 
     public Realms realms() {
@@ -86,6 +112,7 @@ public final class ClusterDirectory {
     }
 
     void forget(ResourceID id) {
+        firstReconciles.remove(id);
         if (entries.remove(id) != null) {
             listeners.forEach(l -> l.accept(id));
         }

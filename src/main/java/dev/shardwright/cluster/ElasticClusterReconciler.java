@@ -77,7 +77,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     public List<EventSource<?, ElasticCluster>> prepareEventSources(EventSourceContext<ElasticCluster> context) {
         ClusterWiring wired = new ClusterWiring(context, client, clock, settings, monitor, directory, signal::changed);
         wiring = Optional.of(wired);
-        directory.readFrom(context.getPrimaryCache());
+        directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());
         sources.add(signal);
         return sources;
@@ -95,11 +95,14 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     @Override
     public UpdateControl<ElasticCluster> reconcile(ElasticCluster cluster, Context<ElasticCluster> context) {
-        return errors.unreadable(cluster, context)
-                .or(() -> lock.run(
-                        ResourceID.fromResource(cluster),
-                        () -> ReconcileEvent.around(cluster, () -> reconcileOnce(cluster, context))))
-                .orElseGet(() -> requeueAfter(Reconciliation.SOON));
+        ResourceID id = ResourceID.fromResource(cluster);
+        try {
+            return errors.unreadable(cluster, context)
+                    .or(() -> lock.run(id, () -> ReconcileEvent.around(cluster, () -> reconcileOnce(cluster, context))))
+                    .orElseGet(() -> requeueAfter(Reconciliation.SOON));
+        } finally {
+            directory.reconciled(id, clock.instant());
+        }
     }
 
     private UpdateControl<ElasticCluster> reconcileOnce(ElasticCluster cluster, Context<ElasticCluster> context) {

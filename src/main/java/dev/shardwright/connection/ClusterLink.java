@@ -16,20 +16,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Finds the cluster of each resource of one kind, and watches the Secrets that are needed for external clusters. */
 public final class ClusterLink implements AutoCloseable {
-    /** After this time, even an operator with a thousand ElasticClusters has reconciled all of them. */
-    private static final Duration ALL_SEEN = Duration.ofMinutes(2);
+    /** The first reconciles of a cluster can end before they know its nodes, for example after an error. */
+    private static final Duration UNTIL_SEEN = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final NamedSecrets secrets;
-    /** The time of the first use. The time in which a replica waited for the lease does not count. */
-    private final AtomicReference<Instant> began = new AtomicReference<>();
+    
 
     /** @param changed called with each resource whose Secrets have changed */
     public ClusterLink(
@@ -52,19 +50,20 @@ public final class ClusterLink implements AutoCloseable {
 
     /** The state of an ElasticCluster. */
     public LinkState state(ResourceID cluster) {
-        Instant now = clock.instant();
-        began.compareAndSet(null, now);
+        
         // The cache can start or stop during the read.
         boolean wasComplete = directory.isComplete();
         Optional<ElasticCluster> resource = directory.resource(cluster);
         if (!wasComplete || !directory.isComplete()) {
             return new LinkState.NotSeenYet();
         }
-        return LinkRule.of(
-                cluster,
-                resource,
-                directory.find(cluster.getNamespace().orElseThrow(), cluster.getName()),
-                now.isBefore(began.get().plus(ALL_SEEN)));
+        Optional<Instant> first = directory.firstReconcile(cluster);
+        Optional<ClusterDirectory.Entry> entry = directory.find(cluster.getNamespace().orElseThrow(), cluster.getName());
+        if (first.isEmpty() && entry.isEmpty()) {
+            directory.requestReconcile(cluster);
+        }
+        boolean isStarting = first.isEmpty() || clock.instant().isBefore(first.get().plus(UNTIL_SEEN));
+        return LinkRule.of(cluster, resource, entry, isStarting);
     }
 
     /** What the operator knows about the nodes of the cluster; empty for an external one. */

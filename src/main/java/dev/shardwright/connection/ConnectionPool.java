@@ -9,9 +9,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 
@@ -22,7 +21,9 @@ public final class ConnectionPool implements AutoCloseable {
 
     private final InstantSource clock;
     private final Function<Target, DataApi.Connection> factory;
-    private final Map<ClusterEndpoint, Entry> entries = new HashMap<>();
+    /** In the order of their last use. */
+    private final SequencedMap<ClusterEndpoint, Entry> entries = new LinkedHashMap<>();
+
 
     private final TargetClusters clusters = new TargetClusters(this::to);
     private boolean closed;
@@ -52,7 +53,7 @@ public final class ConnectionPool implements AutoCloseable {
         closeIdle(now);
         Entry entry = entries.get(endpoint);
         DataApi.Connection connection = entry == null ? factory.apply(endpoint.target()) : entry.connection();
-        entries.put(endpoint, new Entry(connection, now));
+        entries.putLast(endpoint, new Entry(connection, now));
         return connection;
     }
 
@@ -71,13 +72,8 @@ public final class ConnectionPool implements AutoCloseable {
     }
 
     private void closeIdle(Instant now) {
-        Iterator<Entry> all = entries.values().iterator();
-        while (all.hasNext()) {
-            Entry entry = all.next();
-            if (entry.used().plus(IDLE).isBefore(now)) {
-                entry.connection().close();
-                all.remove();
-            }
+        while (!entries.isEmpty() && entries.firstEntry().getValue().used().plus(IDLE).isBefore(now)) {
+            entries.pollFirstEntry().getValue().connection().close();
         }
     }
 }

@@ -16,7 +16,7 @@ final class LinkRule {
      *
      * @param resource the ElasticCluster in a complete cache; empty if it does not exist
      * @param entry the result of its last reconcile; empty if there was none, or if it found no nodes
-     * @param isStarting whether the operator has started so recently that it may not have reconciled all clusters
+     * @param isStarting whether this process has not reconciled the cluster yet, or has only just begun to
      */
     static LinkState of(
             ResourceID id,

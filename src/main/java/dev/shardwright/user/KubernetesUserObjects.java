@@ -11,6 +11,7 @@ import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.ServerSideApply;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.cache.LabelledObjects;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
@@ -25,7 +26,6 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class KubernetesUserObjects implements UserObjects {
     private final InstantSource clock;
     private final ClusterLink link;
     private final Realms realms;
-    private final IndexerResourceCache<ElasticUser> users;
+    private final CacheIndex<ElasticUser> byCluster;
     private final InformerEventSource<ElasticCluster, ElasticUser> clusters;
     private final LabelledObjects<ElasticUser> secrets;
     private final StatusApply<ElasticUser, ElasticUserStatus> statuses;
@@ -67,7 +67,10 @@ final class KubernetesUserObjects implements UserObjects {
         this.clock = clock;
         this.link = link;
         this.realms = realms;
-        this.users = context.getPrimaryCache();
+        this.byCluster = new CacheIndex<>(
+                context.getPrimaryCache(),
+                "cluster",
+                user -> clusterOf(user).map(CacheIndex::key).stream().toList());
         this.clusters = new InformerEventSource<>(
                 InformerConfigurations.on(ElasticCluster.class, ElasticUser.class)
                         .withOnUpdateFilter(KubernetesUserObjects::hasAnotherSpec)
@@ -209,7 +212,8 @@ final class KubernetesUserObjects implements UserObjects {
     }
 
     private Stream<ElasticUser> cached(ResourceID cluster) {
-        return users.list(user -> clusterOf(user).equals(Optional.of(cluster)));
+        return byCluster.find(List.of(CacheIndex.key(cluster))).stream()
+                .filter(user -> clusterOf(user).equals(Optional.of(cluster)));
     }
 
     private ElasticUser newest(ElasticUser cached) {

@@ -44,4 +44,10 @@ public record StorageLocation(String text) {
     public boolean overlaps(StorageLocation other) {
         return equals(other) || text.startsWith(other.text + "indices/") || other.text.startsWith(text + "indices/");
     }
+
+    /** A text that is the same for all locations that overlap. */
+    public String overlapKey() {
+        int indices = text.indexOf("/indices/");
+        return indices < 0 ? text : text.substring(0, indices + 1);
+    }
 }

@@ -8,13 +8,14 @@ import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.Cache;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,18 +26,20 @@ import java.util.function.Consumer;
 final class KubernetesRepositoryReferences implements RepositoryReferences, WorkflowReconciler.RelatedObjects {
     private final KubernetesClient client;
     private final ClusterLink link;
-    private final Cache<SnapshotRepository> repositories;
+    private final CacheIndex<SnapshotRepository> byCluster;
+    private final CacheIndex<SnapshotRepository> byStorage;
     private final NamedSecrets secrets;
 
     /** @param changed called with each SnapshotRepository whose credentials for the storage have changed */
     KubernetesRepositoryReferences(
             KubernetesClient client,
             ClusterLink link,
-            Cache<SnapshotRepository> repositories,
+            IndexerResourceCache<SnapshotRepository> repositories,
             Consumer<ResourceID> changed) {
         this.client = client;
         this.link = link;
-        this.repositories = repositories;
+        this.byCluster = new CacheIndex<>(repositories, "cluster", any -> List.of(RepositoryConflicts.cluster(any)));
+        this.byStorage = new CacheIndex<>(repositories, "storage", Writer::keysOf);
         this.secrets = new NamedSecrets(client, changed);
     }
 
@@ -99,8 +102,13 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
     }
 
     @Override
-    public List<SnapshotRepository> all() {
-        return repositories.list().toList();
+    public List<SnapshotRepository> ofSameCluster(SnapshotRepository repository) {
+        return byCluster.find(List.of(RepositoryConflicts.cluster(repository)));
+    }
+
+    @Override
+    public List<SnapshotRepository> near(Writer writer) {
+        return byStorage.find(writer.keys());
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.FailedException;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Collection;
 import java.util.Optional;
 
 /** What must be true before the operator sends requests about a repository to its cluster. */
@@ -17,13 +18,14 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     /** Throws a FailedException with the first problem. */
     void check() {
         require(SnapshotReason.InvalidSpec, Registration.problem(repository));
-        require(SnapshotReason.NameTaken, RepositoryConflicts.nameConflict(repository, references.all()));
+        Collection<SnapshotRepository> siblings = references.ofSameCluster(repository);
+        require(SnapshotReason.NameTaken, RepositoryConflicts.nameConflict(repository, siblings));
         require(SnapshotReason.InvalidSpec, refusal(repository));
         require(
                 SnapshotReason.RoleConflict,
                 RoleConflict.of(
                         repository,
-                        references.all().stream()
+                        siblings.stream()
                                 .filter(other -> refusal(other).isEmpty())
                                 .toList()));
         require(SnapshotReason.SecretMissing, missingCredentials());
@@ -51,7 +53,7 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
         if (mustBeOnlyWriter(repository)) {
             require(
                     SnapshotReason.SecondWriter,
-                    RepositoryConflicts.other(repository, writer, references.all(), references::credentials));
+                    RepositoryConflicts.other(repository, writer, references.near(writer), references::credentials));
         }
     }
 
@@ -62,9 +64,11 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
 
     /** The operator adds credentials only to the keystores of ElasticClusters. */
     private Optional<String> missingCredentials() {
+        if (repository.getSpec().clusterRef() == null) {
+            return Optional.empty();
+        }
         return RepositoryTypes.of(repository.getSpec())
                 .credentials(repository)
-                .filter(credentials -> repository.getSpec().clusterRef() != null)
                 .flatMap(this::problem);
     }
 
@@ -81,8 +85,8 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     }
 
     private static void require(SnapshotReason reason, Optional<String> problem) {
-        problem.ifPresent(message -> {
-            throw new FailedException(reason, message);
-        });
+        if (problem.isPresent()) {
+            throw new FailedException(reason, problem.get());
+        }
     }
 }

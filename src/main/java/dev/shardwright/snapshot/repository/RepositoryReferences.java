@@ -35,6 +35,9 @@ interface RepositoryReferences {
     /** The Secret with the credentials, if it exists and was created by a user. */
     Optional<Secret> credentials(SnapshotRepository repository);
 
-    /** All SnapshotRepositories in all namespaces. */
-    Collection<SnapshotRepository> all();
+    /** The SnapshotRepositories in all namespaces that have the same cluster. There may be others among them. */
+    Collection<SnapshotRepository> ofSameCluster(SnapshotRepository repository);
+
+    /** The SnapshotRepositories in all namespaces that a writer can damage. There may be others among them. */
+    Collection<SnapshotRepository> near(Writer writer);
 }

@@ -5,11 +5,14 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.repository.StorageLocation;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Where the cluster of a SnapshotRepository writes.
@@ -77,6 +80,20 @@ record Writer(StorageLocation location, Optional<String> uuid) {
                 .flatMap(possible -> of(other, credentials))
                 .filter(this::damages)
                 .isPresent();
+    }
+
+    /** The keys of a resource in an index. A writer that damages it has one of them among its {@link #keys}. */
+    static List<String> keysOf(SnapshotRepository resource) {
+        if (RepositoryTypes.of(resource.getSpec()).hasLocationInCredentials()) {
+            return List.of(CacheIndex.EVERY_KEY);
+        }
+        return of(resource, any -> Optional.empty(), Optional.ofNullable(resource.getStatus()))
+                .map(Writer::keys)
+                .orElse(List.of());
+    }
+
+    List<String> keys() {
+        return Stream.concat(Stream.of(location.overlapKey()), uuid.stream()).toList();
     }
 
     private boolean damages(Writer other) {

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -124,7 +125,7 @@ final class RelatedResources {
     private static <T extends HasMetadata> List<T> all(
             InformerEventSource<T, SnapshotSchedule> source, SnapshotSchedule schedule) {
         return Stream.concat(
-                        source.list(schedule.getMetadata().getNamespace(), object -> true)
+                        CacheIndex.inNamespace(source, schedule.getMetadata().getNamespace())
                                 .map(ResourceID::fromResource),
                         source.getSecondaryResources(schedule).stream().map(ResourceID::fromResource))
                 .distinct()
@@ -139,18 +140,12 @@ final class RelatedResources {
     private static <T extends HasMetadata> InformerEventSource<T, SnapshotSchedule> source(
             Class<T> kind, BiPredicate<SnapshotSchedule, T> concerns, EventSourceContext<SnapshotSchedule> context) {
         return new InformerEventSource<>(
-                InformerConfigurations.on(kind, SnapshotSchedule.class, RelatedResources::withoutStatus)
+                InformerConfigurations.on(kind, SnapshotSchedule.class)
                         .withName(kind.getSimpleName())
                         .withSecondaryToPrimaryMapper(object -> affected(kind.cast(object), concerns, context))
                         .withOnUpdateFilter((after, before) -> kind != ElasticCluster.class || isOther(after, before))
                         .build(),
                 context);
-    }
-
-    private static void withoutStatus(HasMetadata object) {
-        if (object instanceof ElasticCluster cluster) {
-            cluster.setStatus(null);
-        }
     }
 
     /** Only the existence and the spec of a cluster are important for schedules, and not its status. */
@@ -164,8 +159,8 @@ final class RelatedResources {
 
     private static <T extends HasMetadata> Set<ResourceID> affected(
             T object, BiPredicate<SnapshotSchedule, T> concerns, EventSourceContext<SnapshotSchedule> context) {
-        return context.getPrimaryCache()
-                .list(object.getMetadata().getNamespace(), schedule -> concerns.test(schedule, object))
+        return CacheIndex.inNamespace(context.getPrimaryCache(), object.getMetadata().getNamespace())
+                .filter(schedule -> concerns.test(schedule, object))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
     }

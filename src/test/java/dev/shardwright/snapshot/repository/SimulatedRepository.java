@@ -14,6 +14,7 @@ import dev.shardwright.elasticsearch.target.Trust;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.workflow.StoppedException;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A SnapshotRepository in virtual time, and what it refers to. */
 public class SimulatedRepository extends SimulatedResource<SnapshotRepository, SnapshotRepositoryStatus>
@@ -138,9 +140,19 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     }
 
     @Override
-    public Collection<SnapshotRepository> all() {
-        List<SnapshotRepository> all = new ArrayList<>(others);
-        all.add(resource);
-        return all;
+    public Collection<SnapshotRepository> ofSameCluster(SnapshotRepository repository) {
+        return all().toList();
+    }
+
+    /** Selects as the index of the cache does, so that each story with two writers tests its keys. */
+    @Override
+    public Collection<SnapshotRepository> near(Writer writer) {
+        return all().filter(other -> Writer.keysOf(other).stream()
+                        .anyMatch(key -> key.equals(CacheIndex.EVERY_KEY) || writer.keys().contains(key)))
+                .toList();
+    }
+
+    private Stream<SnapshotRepository> all() {
+        return Stream.concat(others.stream(), Stream.of(resource));
     }
 }
