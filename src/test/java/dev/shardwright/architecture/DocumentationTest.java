@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The structure of the documentation: links, openings of pages, and the length of the README. */
 class DocumentationTest {
+    /** Each line has a page and its anchors. */
+    private static final Path PUBLISHED = Path.of("src/test/resources/manual/published-anchors.txt");
+
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([\\w-]+)\">");
@@ -44,6 +48,38 @@ class DocumentationTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    /** Messages of released operators, alerts and other sites link to these. */
+    @Test
+    void publishedPagesAndAnchorsStillExist() throws IOException {
+        List<String> gone = new ArrayList<>();
+        for (String line : Files.readAllLines(PUBLISHED)) {
+            List<String> words = List.of(line.split(" ", -1));
+            Path page = Path.of(words.getFirst());
+            if (!Files.exists(page)) {
+                gone.add(page.toString());
+                continue;
+            }
+            Set<String> anchors = anchors(page);
+            words.stream().skip(1).filter(anchor -> !anchors.contains(anchor)).forEach(anchor -> gone.add(page + "#" + anchor));
+        }
+        assertThat(gone)
+                .as("what is gone. Keep each page, and each anchor as <a id=\"...\"></a> beside a link to the new place")
+                .isEmpty();
+        if (Boolean.getBoolean("anchors.record")) {
+            recordAnchors();
+        }
+    }
+
+    private static void recordAnchors() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path page : files("README.md", "docs", "samples/README.md").stream().sorted().toList()) {
+            if (page.toString().endsWith(".md")) {
+                lines.add(page + " " + String.join(" ", new TreeSet<>(anchors(page))));
+            }
+        }
+        Files.write(PUBLISHED, lines);
     }
 
     @Test
