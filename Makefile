@@ -78,9 +78,16 @@ docs: ## Builds the site from docs/ into target/site/html, and fails on a broken
 	@dev/site/build
 
 .PHONY: jar
-jar: ## Builds the operator as one jar
+jar: ## Builds the operator as one jar, if a source has changed
+	@[ -e $(JAR) ] || rm -f target/jar.built
+	@$(MAKE) --no-print-directory --silent target/jar.built
+
+# The folders count too, because deleting a file changes its folder. The mark has the time at which the build began.
+target/jar.built: pom.xml $(shell find src/main deploy/crds)
 	@dev/require-jdk
+	@mkdir -p target && rm -f $@ && touch target/jar.began
 	@dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package
+	@mv target/jar.began $@
 
 .PHONY: plugin
 plugin: ## Builds the kubectl plugin into target/plugin, without Java

@@ -1,4 +1,5 @@
 # Runs all end-to-end tests on the official images, every night and before each release, with one job for each package.
+# It also scans the image. A pull request does not, because a new advisory would fail changes that have nothing to do with it.
 # This workflow needs GitHub and has never run.
 name: Nightly
 
@@ -30,6 +31,20 @@ jobs:
           cd src/e2e/java/dev/shardwright/e2e
           names=$(printf '%s\n' */*Test.java | sed 's|\(.*\)/.*|"\1"|' | sort -u | paste -sd, -)
           echo "names=[$names]" >>"$GITHUB_OUTPUT"
+
+  # Fails if a library or a package of the image has a vulnerability of high severity that an update corrects.
+  scan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - run: docker build --tag shardwright:scan .
+      - uses: anchore/scan-action@e1165082ffb1fe366ebaf02d8526e7c4989ea9d2 # v7.4.0
+        with:
+          image: shardwright:scan
+          severity-cutoff: high
+          only-fixed: true
+          output-format: table
 
   end-to-end:
     needs: packages

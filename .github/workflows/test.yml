@@ -1,9 +1,11 @@
-# Tests each pull request, and each release before it is published.
+# Tests each pull request, each push to main, and each release before it is published.
 # This workflow needs GitHub and has never run.
 name: Test
 
 on:
   pull_request:
+  push:
+    branches: [main]
   workflow_call:
   workflow_dispatch:
 
@@ -30,7 +32,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: make lint test
+      - run: make docs lint test
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:

@@ -10,6 +10,7 @@ import pages
 
 DOCS = Path("docs")
 REPOSITORY = "https://github.com/" + os.environ.get("GITHUB_REPOSITORY", "shardwright/shardwright")
+REF = os.environ.get("SITE_REF") or "main"
 LINK = re.compile(r'(<[a-z]+ (?:[^>]*? )?)(href|src)="([^"]*)"')
 
 
@@ -50,9 +51,9 @@ def on_site(page: Path, link: str) -> str:
     target = target_of(page, link)
     fragment = f"#{parts.fragment}" if parts.fragment else ""
     if target.is_dir():
-        return f"{REPOSITORY}/tree/main/{target}"
+        return f"{REPOSITORY}/tree/{REF}/{target}"
     if not target.is_relative_to(DOCS):
-        return f"{REPOSITORY}/blob/main/{target}{fragment}"
+        return f"{REPOSITORY}/blob/{REF}/{target}{fragment}"
     return os.path.relpath(DOCS / address(target), page.parent) + fragment
 
 

@@ -16,7 +16,7 @@ extra_javascript:
 theme:
   custom_dir: theme
   font: false
-  features: [navigation.sections, content.code.copy, toc.follow]
+  features: [content.code.copy, toc.follow]
   palette:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}

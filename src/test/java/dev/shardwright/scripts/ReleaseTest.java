@@ -52,7 +52,10 @@ class ReleaseTest {
 
         runner = new ScriptRunner(work);
         runner.script("dev/jdk", "echo /jdk");
-        runner.script("dev/maven", "echo libraries >target/release/shardwright.cdx.json");
+        runner.script(
+                "dev/maven",
+                "echo libraries >target/release/shardwright.cdx.json; echo jar >target/shardwright-7.8.9-runner.jar");
+        runner.script("dev/site/build", "mkdir -p target/site/html; echo \"$SITE_REF\" >target/site/html/index.html");
         runner.script("bin/kubectl", "echo manifests");
         runner.script("helm", "echo chart >\"$4/shardwright-7.8.9.tgz\"");
         runner.script("dev/cluster", "if [ \"$1\" = bin ]; then echo \"$PWD/bin\"; else ln -s ../helm \"bin/$3\"; fi");
@@ -65,7 +68,29 @@ class ReleaseTest {
         assertThat(Files.readAllLines(work.resolve("target/release/checksums.txt")))
                 .map(line -> line.replaceFirst("^[0-9a-f]{64}  ", ""))
                 .containsExactlyInAnyOrder(
-                        "install.yaml", "kubectl-shardwright.tar.gz", "shardwright-7.8.9.tgz", "shardwright.cdx.json");
+                        "install.yaml",
+                        "kubectl-shardwright.tar.gz",
+                        "shardwright-7.8.9.tgz",
+                        "shardwright-site.tar.gz",
+                        "shardwright.cdx.json",
+                        "shardwright.jar");
+    }
+
+    @Test
+    void siteLinksToTheFilesOfTheTag() throws IOException, InterruptedException {
+        assertThat(release("v7.8.9").code()).isZero();
+        String archive = work.resolve("target/release/shardwright-site.tar.gz").toString();
+
+        assertThat(runner.run("tar", "-xzOf", archive, "shardwright-site/index.html").output().lines())
+                .containsExactly("v7.8.9");
+    }
+
+    @Test
+    void withoutAVersionItBuildsTheSourcesAsTheyAre() throws IOException, InterruptedException {
+        edit(BASE, "newTag: .*", "newTag: 7.8.8");
+
+        assertThat(release().code()).isZero();
+        assertThat(work.resolve("target/release/shardwright.jar")).hasContent("jar");
     }
 
     @Test
@@ -120,7 +145,7 @@ class ReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"''", "v7.8", "v7.8.9+build", "--help"})
+    @CsvSource({"--check", "v7.8", "v7.8.9+build", "--help"})
     void versionMustBeValidForImagesAndCharts(String version) throws IOException, InterruptedException {
         Result result = release(version);
 
