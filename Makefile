@@ -77,17 +77,15 @@ bench: jar ## Measures time, memory and requests, and updates docs and README: S
 docs: ## Builds the site from docs/ into target/site/html, and fails on a broken link or anchor
 	@dev/site/build
 
+# Folders count as sources, because deleting a file changes its folder. jar.built has the time at which the build began.
 .PHONY: jar
 jar: ## Builds the operator as one jar, if a source has changed
-	@[ -e $(JAR) ] || rm -f target/jar.built
-	@$(MAKE) --no-print-directory --silent target/jar.built
-
-# The folders count too, because deleting a file changes its folder. The mark has the time at which the build began.
-target/jar.built: pom.xml $(shell find src/main deploy/crds)
 	@dev/require-jdk
-	@mkdir -p target && rm -f $@ && touch target/jar.began
-	@dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package
-	@mv target/jar.began $@
+	@if [ ! -e $(JAR) ] || [ ! -e target/jar.built ] || [ -n "$$(find pom.xml src/main deploy/crds -newer target/jar.built)" ]; then \
+	  mkdir -p target; rm -f target/jar.built; touch target/jar.began; \
+	  dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package; \
+	  mv target/jar.began target/jar.built; \
+	fi
 
 .PHONY: plugin
 plugin: ## Builds the kubectl plugin into target/plugin, without Java

@@ -26,6 +26,10 @@ INDEX = DOCS / "README.md"
 ENTRY = re.compile(r'<td[^>]*><a href="([^"]+)">(.*?)</a></td><td[^>]*>(.*?)</td>')
 # These pages list every field and every reason. A search finds their rows, which rank below the guides.
 LISTS = {DOCS / "reference.md", DOCS / "reasons.md"}
+# The pages of these groups of the menu describe no task, so they rank lower too.
+BACKGROUND = {"Reference", "Concepts"}
+BACKGROUND_WEIGHT = 0.6
+ROW_WEIGHT = 0.3
 LIBRARIES = {
     "minisearch/dist/es/index.js": "minisearch.js",
     "minisearch/LICENSE.txt": "minisearch.license.txt",
@@ -102,6 +106,8 @@ def search_records(page: pages.Page) -> list[dict[str, Any]]:
         return []
     address = links.address(page.path)
     is_list = page.path in LISTS
+    group, purpose = index_entry(page.path)
+    weight = ROW_WEIGHT if is_list else BACKGROUND_WEIGHT if group in BACKGROUND else 1
     records: list[dict[str, Any]] = []
     parents: dict[int, str] = {}
     for section in page.sections[1:]:
@@ -111,19 +117,23 @@ def search_records(page: pages.Page) -> list[dict[str, Any]]:
         text = pages.text_of(pages.TABLE.sub("", section.html) if is_list else section.html)
         record = {"url": f"{address}#{section.anchor}", "above": above, "title": section.title, "text": text}
         if section.level == 1:
-            record |= {"url": address, "purpose": purpose(page.path)}
-        records.append(record | {"minor": is_list})
+            record |= {"url": address, "purpose": purpose}
+        records.append(record | {"weight": weight})
         path = " › ".join(parents.values())
         for row in section.rows:
             # In a guide, the section already has the text of the row.
-            found_by = {"text" if is_list else "excerpt": row.text}
-            records.append({"url": f"{address}#{row.anchor}", "above": path, "name": row.name, "minor": True} | found_by)
+            record = {"url": f"{address}#{row.anchor}", "above": path, "text" if is_list else "excerpt": row.text}
+            records.append(record | {"name": row.name, "weight": ROW_WEIGHT})
     return records
 
 
-def purpose(page: Path) -> str:
-    entries = [entry for section in pages.read(INDEX).sections for entry in ENTRY.findall(section.html)]
-    return " ".join(pages.text_of(f"{title}: {text}") for link, title, text in entries if DOCS / link == page)
+def index_entry(page: Path) -> tuple[str, str]:
+    """The group of the page in docs/README.md, and what that says about the page."""
+    for section in pages.read(INDEX).sections:
+        for link, title, text in ENTRY.findall(section.html):
+            if DOCS / link == page:
+                return section.title, pages.text_of(f"{title}: {text}")
+    return "", ""
 
 
 if __name__ == "__main__":

@@ -15,6 +15,10 @@ const SYNONYMS = [
   "volume disk pvc",
   "enlarge grow resize expand increase",
 ];
+const PHRASES = [
+  [/\bscal(e|ing) (up|out)\b/i, "add nodes"],
+  [/\bscal(e|ing) (down|in)\b/i, "remove nodes"],
+];
 const STANDS_FOR = new Map(
   SYNONYMS.map((line) => line.split(" ").map(stemmer)).flatMap((stems) => stems.map((stem) => [stem, stems[0]])),
 );
@@ -57,9 +61,10 @@ export function searchIn(records) {
   });
   index.addAll(records.map((record, id) => ({ ...record, id })));
 
-  return (query) => {
+  return (typed) => {
+    const query = PHRASES.reduce((text, [phrase, meaning]) => text.replace(phrase, meaning), typed);
     const asked = new Set(words(query).map(term).filter(Boolean));
-    const weight = (record) => (isNamed(record, query) ? 20 : record.minor ? 0.3 : 1 + 2 * titleShare(record, asked) ** 2);
+    const weight = (record) => (isNamed(record, query) ? 20 : record.weight * (1 + 2 * titleShare(record, asked) ** 2));
     const options = {
       processTerm: term,
       boost: { title: 3, purpose: 1.5, above: 1.5, name: 2 },
