@@ -7,8 +7,22 @@ kubectl() { KUBECONFIG=$ADMIN_CONFIG "$CACHE_KUBE/kubectl" "$@"; }
 
 api_ready() { [ -f "$ADMIN_CONFIG" ] && kubectl --request-timeout=5s get --raw /readyz; }
 
+# LEAN_CONTROL_PLANE=1 is for thousands of pods that never run. Without these controllers, no volume is bound, no Service
+# gets endpoints, and nothing is deleted with its owner.
+UNNEEDED_CONTROLLERS="disruption endpoints endpointslice endpointslice-mirroring ephemeral-volume garbage-collector
+  persistentvolume-attach-detach persistentvolume-binder persistentvolume-expander persistentvolumeclaim-protection
+  pod-garbage-collector resourcequota"
+
 control_plane_up() {
   local pki=$STATE/pki config=$STATE/kubeconfig kube=$CACHE_KUBE etcd=http://127.0.0.1:12379
+  local name controllers='*' controller_qps=20 proxy_pause=1s
+  if [ -n "${LEAN_CONTROL_PLANE:-}" ]; then
+    for name in $UNNEEDED_CONTROLLERS; do controllers+=",-$name-controller"; done
+    controller_qps=200
+    proxy_pause=20s
+    # Fewer garbage collections save processor time, and cost memory.
+    local -x GOGC=400 GOMEMLIMIT=6GiB
+  fi
   mkdir -p "$STATE/log" "$STATE/volumes"
   # No fsync: the data of this etcd does not need to survive a crash of the machine.
   start etcd "$kube/etcd" --name shardwright-dev --data-dir "$STATE/etcd" --unsafe-no-fsync --log-level warn \
@@ -26,12 +40,13 @@ control_plane_up() {
   start kube-controller-manager "$kube/kube-controller-manager" --kubeconfig "$config/kube-controller-manager" \
     --service-account-private-key-file "$pki/sa.key" --root-ca-file "$pki/ca.crt" --use-service-account-credentials \
     --cluster-signing-cert-file "$pki/ca.crt" --cluster-signing-key-file "$pki/ca.key" --leader-elect=false \
-    --kube-api-qps "${CONTROLLER_QPS:-20}" --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
+    --controllers "$controllers" --kube-api-qps "$controller_qps" --kube-api-burst $((controller_qps * 3 / 2)) \
+    --node-monitor-grace-period 30s --bind-address 127.0.0.1 --profiling=false
   start kube-scheduler "$kube/kube-scheduler" --kubeconfig "$config/kube-scheduler" --leader-elect=false --bind-address 127.0.0.1 --profiling=false
   # kube-proxy does not change the host's connection tracking or the loopback network.
   start kube-proxy "$kube/kube-proxy" --kubeconfig "$config/kube-proxy" --hostname-override "$(proxy_node)" --proxy-mode iptables --iptables-localhost-nodeports=false \
     --cluster-cidr "$POD_CIDR" --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 \
-    --healthz-bind-address 127.0.0.1:10256 --metrics-bind-address 127.0.0.1:10249
+    --iptables-min-sync-period "$proxy_pause" --healthz-bind-address 127.0.0.1:10256 --metrics-bind-address 127.0.0.1:10249
   corefile >"$STATE/Corefile"
   start coredns "$CACHE_KUBE/coredns" -conf "$STATE/Corefile"
   start provisioner "$DEV/lib/provisioner" "$config/provisioner" "$STATE/volumes"

@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /** Durations and repetitions of the measurements. Use the system properties for a shorter run during development. */
 enum BenchSetting {
+    /** Clusters of the smaller fleet, at least 10. The larger one has ten times as many. */
+    FLEET("bench.fleet", 100),
     /** Pairs of turns in the section eck. */
     ECK_PAIRS("bench.pairs", 5),
     /** Pairs of runs in the section content, with and without the operator. The property sets both numbers. */

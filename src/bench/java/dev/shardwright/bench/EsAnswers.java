@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The responses of a green Elasticsearch cluster without indices to the requests that the operator sends to an idle
@@ -15,11 +16,15 @@ import java.util.stream.Collectors;
  */
 class EsAnswers {
     static final String VERSION = AVAILABLE.newest();
+    static final String NOT_SIMULATED = "not_simulated";
 
-    private final String cluster;
+    final String cluster;
 
     /** The pods of the nodes, by name. */
     final Map<String, Pod> members = new TreeMap<>();
+
+    /** The body with which the only repository was registered; null before. */
+    private volatile String repository;
 
     /** Creates the responses of a cluster that consists of these pods. */
     EsAnswers(String cluster, List<Pod> pods) {
@@ -60,10 +65,16 @@ class EsAnswers {
 
     Answer to(String method, String uri, String body) {
         String path = uri.replaceFirst("\\?.*", "");
+        if (path.startsWith("/_snapshot/")) {
+            return repository(path.split("/", -1), body);
+        }
         if (!method.equals("GET")) {
-            return error(405, "not_simulated", method);
+            return error(405, NOT_SIMULATED, method);
         }
         return switch (path) {
+            case "/" ->
+                ok("{\"cluster_name\":\"%s\",\"cluster_uuid\":\"%s\",\"version\":{\"number\":\"%s\"}}"
+                        .formatted(cluster, uuid(), VERSION));
             case "/_cluster/health" -> ok(health());
             case "/_nodes/http" -> ok(nodes("\"version\":\"" + VERSION + "\""));
             case "/_nodes/stats/fs" ->
@@ -79,7 +90,26 @@ class EsAnswers {
             default ->
                 path.startsWith("/_cluster/state/")
                         ? ok(state(path.contains("routing_table") ? shards(uri.contains("routing_table.")) : ""))
-                        : error(404, "not_simulated", path);
+                        : error(404, NOT_SIMULATED, path);
+        };
+    }
+
+    /** A repository without snapshots. */
+    private Answer repository(String[] path, String body) {
+        if (path.length == 3 && !body.isEmpty()) {
+            repository = body;
+            return ok("{\"acknowledged\":true}");
+        }
+        if (repository == null) {
+            return error(404, "repository_missing_exception", "[" + path[2] + "] missing");
+        }
+        if (path.length == 3) {
+            return ok("{\"" + path[2] + "\":" + repository + "}");
+        }
+        return switch (path[3]) {
+            case "_verify" -> ok(nodes("\"verified\":true"));
+            case "_all" -> ok("{\"snapshots\":[]}");
+            default -> error(404, "snapshot_missing_exception", path[3]);
         };
     }
 
@@ -102,7 +132,7 @@ class EsAnswers {
         return "{\"cluster_name\":\"%s\",\"status\":\"%s\",\"timed_out\":false,\"number_of_nodes\":%d,"
                         .formatted(cluster, unassignedCopies() == 0 ? "green" : "yellow", members.size())
                 + "\"number_of_data_nodes\":%d,\"active_primary_shards\":0,\"active_shards\":%d,"
-                        .formatted(members.size() - masters().size(), copies() - unassignedCopies())
+                        .formatted(dataNodes(), copies() - unassignedCopies())
                 + "\"relocating_shards\":0,\"initializing_shards\":0,\"unassigned_shards\":" + unassignedCopies() + ","
                 + "\"delayed_unassigned_shards\":0,\"number_of_pending_tasks\":0}";
     }
@@ -119,7 +149,7 @@ class EsAnswers {
     }
 
     private String state(String shards) {
-        String voters = masters().stream().map(p -> "\"" + id(p) + "\"").collect(Collectors.joining(","));
+        String voters = quoted(masters().stream().map(EsAnswers::id));
         return "{\"cluster_name\":\"%s\",\"cluster_uuid\":\"%s\",%s,\"nodes\":{%s},"
                         .formatted(cluster, uuid(), version(), members())
                 + "\"metadata\":{\"cluster_uuid\":\"%s\",".formatted(uuid())
@@ -136,7 +166,7 @@ class EsAnswers {
                                         id(pod),
                                         pod.getMetadata().getName(),
                                         pod.getMetadata().getUid(),
-                                        isMaster(pod) ? "\"master\"" : "\"data\",\"ingest\"",
+                                        quoted(roles(pod).stream()),
                                         pod.getMetadata().getUid()))
                 .collect(Collectors.joining(","));
     }
@@ -152,8 +182,27 @@ class EsAnswers {
         return members.values().stream().filter(EsAnswers::isMaster).toList();
     }
 
+    private long dataNodes() {
+        return members.values().stream()
+                .filter(pod -> roles(pod).contains("data"))
+                .count();
+    }
+
     static boolean isMaster(Pod pod) {
-        return "master".equals(pod.getMetadata().getLabels().get(Labels.POOL));
+        return roles(pod).contains("master");
+    }
+
+    private static List<String> roles(Pod pod) {
+        return switch (Labels.pool(pod)) {
+            case "master" -> List.of("master");
+            case "data" -> List.of("data", "ingest");
+            default -> List.of("data", "ingest", "master");
+        };
+    }
+
+    /** The content of a JSON array of these texts. */
+    static String quoted(Stream<String> texts) {
+        return texts.map(text -> "\"" + text + "\"").collect(Collectors.joining(","));
     }
 
     private static String id(Pod pod) {

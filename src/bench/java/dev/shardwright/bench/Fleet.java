@@ -1,188 +1,148 @@
 package dev.shardwright.bench;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
-import io.fabric8.kubernetes.api.model.PodList;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Many clusters with the same spec in one namespace. */
-final class Fleet {
-    private static final ClusterManifest TEMPLATE =
-            ClusterManifest.read(Path.of("src", "bench", "resources", "unschedulable.yaml"));
-    private static final String NO_SCHEDULER = "{spec: {schedulerName: nobody}}";
-    private static final int SETS_PER_CLUSTER = 2;
-    private static final int PODS_PER_CLUSTER = 5;
-    /**
-     * The number of parallel requests, as in a typical client tool. It is high enough that the client is not the
-     * bottleneck.
-     */
-    private static final int CONNECTIONS = 4;
+/**
+ * Simulated clusters of three nodes in one namespace. Each has a SnapshotRepository, a SnapshotSchedule and an
+ * ElasticUser of the same name.
+ */
+final class Fleet implements AutoCloseable {
+    private static final String POOL = "all";
+    private static final int NODES = 3;
+    private static final int RESOURCES_PER_CLUSTER = 4;
 
-    /** The reasons of Stalled in the first ten minutes, and after them. */
-    private static final Set<String> UNSCHEDULABLE = Set.of("PodsPending", "NodesUnschedulable");
+    /** Enough to keep the processors busy, and so few that no cluster passes a time limit of the operator. */
+    private static final int CREATED_AT_ONCE = 30;
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
+    private final ClusterManifest manifest = ClusterManifest.read(Path.of("src", "bench", "resources", "fleet.yaml"));
     private final TestNamespace namespace;
-    private final List<ClusterManifest> manifests;
+    private final List<String> names;
+    private final SimulatedClusters simulation;
+    private final FleetStatus status;
+    private final Map<String, FleetAnswers> answers = new ConcurrentHashMap<>();
 
-    private Fleet(TestNamespace namespace, List<ClusterManifest> manifests) {
+    /** Creates no cluster yet. */
+    Fleet(TestNamespace namespace, int clusters) {
         this.namespace = namespace;
-        this.manifests = manifests;
+        // With the same length, no name is the beginning of another.
+        this.names = IntStream.range(0, clusters).mapToObj("c%05d"::formatted).toList();
+        this.simulation = new SimulatedClusters(namespace);
+        this.status = new FleetStatus(namespace);
     }
 
-    /** Clusters with unschedulable pods. They are not applied yet. */
-    static Fleet unschedulable(TestNamespace namespace, int clusters) {
-        return new Fleet(
-                namespace,
-                IntStream.range(0, clusters)
-                        .mapToObj(i -> TEMPLATE.named("c" + i))
-                        .toList());
-    }
-
-    /**
-     * The same clusters with a scheduler that does not exist, so that only the benchmark sets the status of the pods.
-     * They are not applied yet.
-     */
-    static Fleet unscheduled(TestNamespace namespace, int clusters) {
-        Fleet fleet = unschedulable(namespace, clusters);
-        return new Fleet(
-                namespace,
-                fleet.manifests.stream()
-                        .map(m -> m.putInPool("master", "podTemplate", NO_SCHEDULER)
-                                .putInPool("data", "podTemplate", NO_SCHEDULER))
-                        .toList());
-    }
-
-    /** The time of the first apply, and the time at which all StatefulSets existed. */
-    record ApplyTimes(Instant began, Instant sets) {
-        double seconds() {
-            return Duration.between(began, sets).toMillis() / 1000.0;
-        }
-    }
-
-    /** Applies all clusters like kubectl apply --server-side, and waits for their StatefulSets. */
-    ApplyTimes apply() {
-        Set<String> seen = ConcurrentHashMap.newKeySet();
-        AtomicReference<Instant> last = new AtomicReference<>(Instant.now());
-        int wanted = manifests.size() * SETS_PER_CLUSTER;
-        try (SharedIndexInformer<StatefulSet> watch = client().apps()
-                .statefulSets()
-                .inNamespace(namespace.name())
-                .inform(new AddedHandler(name -> {
-                    if (seen.add(name)) {
-                        last.set(Instant.now());
-                    }
-                }))) {
-            Instant began = Instant.now();
-            applyAll();
+    /** Creates all resources, and waits until they are settled. */
+    void create() {
+        ExecutorService workers = Executors.newFixedThreadPool(CREATED_AT_ONCE);
+        try (SharedIndexInformer<Pod> pods =
+                namespace.client().pods().inNamespace(namespace.name()).inform()) {
+            List<CompletableFuture<Void>> tasks = names.stream()
+                    .map(name -> CompletableFuture.runAsync(() -> create(name, pods), workers))
+                    .toList();
             Waiting.until(
-                    "all StatefulSets",
+                    "the fleet",
                     TIMEOUT,
-                    () -> seen.size() + " of " + wanted,
-                    () -> watch.isRunning() && seen.size() >= wanted);
-            return new ApplyTimes(began, last.get());
+                    this::progress,
+                    () -> tasks.stream().allMatch(CompletableFuture::isDone)
+                            || tasks.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+            tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+        } finally {
+            workers.shutdownNow();
         }
+        awaitSettled();
     }
 
-    private record AddedHandler(Consumer<String> added) implements ResourceEventHandler<StatefulSet> {
-        @Override
-        public void onAdd(StatefulSet set) {
-            added.accept(set.getMetadata().getName());
-        }
+    /** Each resource is created when it has the least to wait for, because each wait is written to its status. */
+    private void create(String name, SharedIndexInformer<Pod> watched) {
+        Resources resources = new Resources(namespace);
+        String cluster = "clusterRef: {name: " + name + "}\n";
+        namespace.apply(manifest.named(name));
+        FastWaiting.until("the pods of " + name, () -> pods(name, watched).size() == NODES);
+        ServerCertificate certificate = simulation.certificate(name);
+        FleetAnswers elasticsearch = new FleetAnswers(name, pods(name, watched), certificate.serialNumber());
+        answers.put(name, simulation.start(elasticsearch, certificate));
+        await(ElasticCluster.class, name);
 
-        @Override
-        public void onUpdate(StatefulSet before, StatefulSet after) {
-            // It exists already.
-        }
-
-        @Override
-        public void onDelete(StatefulSet set, boolean unknown) {
-            // Nothing deletes them.
-        }
+        resources.apply("ElasticUser", name, cluster + "roles: [" + FleetAnswers.ROLE + "]");
+        resources.apply("SnapshotRepository", name, cluster + "s3: {bucket: backups, basePath: " + name + "}");
+        await(SnapshotRepository.class, name);
+        int inHalfADay = LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour();
+        resources.apply("SnapshotSchedule", name, """
+                schedule: 0 %d * * *
+                template: {spec: {repositoryRef: {name: %s}}}""".formatted(inHalfADay, name));
+        await(SnapshotSchedule.class, name);
+        await(ElasticUser.class, name);
     }
 
-    private void applyAll() {
-        try (ExecutorService workers = Executors.newFixedThreadPool(CONNECTIONS)) {
-            List<Future<?>> applied = new ArrayList<>();
-            manifests.forEach(manifest -> applied.add(workers.submit(() -> namespace.apply(manifest))));
-            for (Future<?> one : applied) {
-                one.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    private List<Pod> pods(String cluster, SharedIndexInformer<Pod> watched) {
+        return IntStream.range(0, NODES)
+                .mapToObj(i -> watched.getStore().getByKey(namespace.name() + "/" + Names.node(cluster, POOL, i)))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    /** Waits until all pods exist. */
-    void awaitPods() {
-        long wanted = (long) manifests.size() * PODS_PER_CLUSTER;
-        Waiting.until("all pods", TIMEOUT, () -> pods() + " of " + wanted, () -> pods() >= wanted);
+    private void await(Class<? extends CustomResource<?, ? extends HasConditions>> kind, String name) {
+        FastWaiting.until(kind.getSimpleName() + " " + name, () -> status.isSettled(kind, name));
     }
 
-    private long pods() {
-        // The API server returns the number of remaining pods.
-        PodList first = client().pods()
-                .inNamespace(namespace.name())
-                .list(new ListOptionsBuilder().withLimit(1L).build());
-        Long rest = first.getMetadata().getRemainingItemCount();
-        return first.getItems().size() + (rest == null ? 0 : rest);
+    void awaitSettled() {
+        Waiting.until("all resources settled", TIMEOUT, this::progress, () -> status.settled() == resources());
     }
 
-    /** Waits until each cluster reports that its pods cannot be scheduled. */
-    void awaitReported() {
-        int all = manifests.size();
-        Waiting.until("all clusters reported", TIMEOUT, () -> reported() + " of " + all, () -> reported() == all);
+    private String progress() {
+        return "%d of %d resources. %s".formatted(status.settled(), resources(), status.unsettled());
     }
 
-    /** The number of clusters that report for their current generation that their pods cannot be scheduled. */
-    long reported() {
-        return client().resources(ElasticCluster.class).inNamespace(namespace.name()).list().getItems().stream()
-                .filter(Fleet::isReported)
-                .count();
+    private int resources() {
+        return names.size() * RESOURCES_PER_CLUSTER;
     }
 
-    private static boolean isReported(ElasticCluster cluster) {
-        ElasticClusterStatus status = cluster.getStatus();
-        return status != null
-                && cluster.getMetadata().getGeneration().equals(status.observedGeneration())
-                && status.conditions().stream()
-                        .anyMatch(c -> c.getType().equals("Stalled") && UNSCHEDULABLE.contains(c.getReason()));
+    /** How many requests of this kind each cluster has received so far. */
+    RequestCounts received(FleetAnswers.Asked kind) {
+        return new RequestCounts(
+                names.stream().map(name -> answers.get(name).count(kind)).toList());
     }
 
     TestNamespace namespace() {
         return namespace;
     }
 
-    List<ClusterManifest> manifests() {
-        return manifests;
+    List<String> names() {
+        return names;
     }
 
-    private KubernetesClient client() {
-        return namespace.client();
+    FleetStatus status() {
+        return status;
+    }
+
+    @Override
+    public void close() {
+        status.close();
+        simulation.close();
     }
 }

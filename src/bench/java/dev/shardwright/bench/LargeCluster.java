@@ -43,7 +43,6 @@ final class LargeCluster extends EsAnswers {
     private final Set<String> drained = new TreeSet<>();
     private long version;
     private String drainSetting;
-    private JsonNode repository;
     private JsonNode snapshot;
 
     LargeCluster(String cluster, List<Pod> pods, int indices) {
@@ -91,8 +90,8 @@ final class LargeCluster extends EsAnswers {
         String path = uri.replaceFirst("\\?.*", "");
         String[] parts = path.split("/", -1);
         JsonNode json = body.isEmpty() ? null : Serialization.unmarshal(body, JsonNode.class);
-        if (parts[1].equals("_snapshot")) {
-            return snapshots(parts, json);
+        if (path.matches("/_snapshot/[^/]+/(?!_verify).+") && (json != null || snapshot != null)) {
+            return snapshot(parts[3], json);
         }
         if (parts[1].startsWith("metrics-")) {
             return counts(parts[1], parts[2]);
@@ -111,9 +110,6 @@ final class LargeCluster extends EsAnswers {
             return ok(byIndex(i -> indexSettings(i, path.endsWith("/_settings"))));
         }
         return switch (path) {
-            case "/" ->
-                ok("{\"cluster_name\":\"large\",\"cluster_uuid\":\"%s\",\"version\":{\"number\":\"%s\"}}"
-                        .formatted(uuid(), VERSION));
             case "/_cluster/settings" ->
                 json == null
                         ? settings()
@@ -223,33 +219,16 @@ final class LargeCluster extends EsAnswers {
                 .collect(Collectors.joining(",", "{" + ALL_SHARDS + ",\"indices\":{", "}}")));
     }
 
-    private Answer snapshots(String[] path, JsonNode body) {
-        if (path.length == 3) {
-            if (body != null) {
-                repository = body;
-                return DONE;
-            }
-            return repository == null
-                    ? error(404, "repository_missing_exception", path[2])
-                    : ok("{\"" + path[2] + "\":" + repository + "}");
-        }
-        if (path[3].equals("_verify")) {
-            return ok(nodes("\"verified\":true"));
-        }
+    private Answer snapshot(String name, JsonNode body) {
         if (body != null) {
             snapshot = body;
             return DONE;
-        }
-        if (snapshot == null) {
-            return path[3].equals("_all")
-                    ? ok("{\"snapshots\":[]}")
-                    : error(404, "snapshot_missing_exception", path[3]);
         }
         return ok("""
                 {"snapshots": [{"snapshot": "%s", "uuid": "u", "state": "SUCCESS", "indices": %s, "metadata": %s,
                  "start_time_in_millis": 1000, "end_time_in_millis": 2000, "failures": [],
                  "shards": {"total": %4$d, "successful": %4$d, "failed": 0}}]}
-                """.formatted(path[3], snapshot.get("indices"), snapshot.get("metadata"), indices * PRIMARIES));
+                """.formatted(name, snapshot.get("indices"), snapshot.get("metadata"), indices * PRIMARIES));
     }
 
     private static String index(int number) {

@@ -9,7 +9,14 @@ final class Sections {
     private Sections() {}
 
     private static List<Section> usual() {
-        return List.of(new EckSection(), new StartSection(), new ShardsSection(), new ZonesSection(), new PreviewSection());
+        return List.of(
+                new FleetSection(BenchSetting.FLEET.number()),
+                new FleetSection(BenchSetting.FLEET.number() * TenTimes.FACTOR),
+                new EckSection(),
+                new StartSection(),
+                new ShardsSection(),
+                new ZonesSection(),
+                new PreviewSection());
     }
 
     /** These are too long for every run. */

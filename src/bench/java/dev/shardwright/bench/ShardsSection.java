@@ -57,15 +57,13 @@ final class ShardsSection implements Section {
                 TestNamespace namespace = installation.namespace("shards");
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             OperatorProcess operator = installation.process();
-            ClusterManifest first = Fleet.unscheduled(namespace, 1)
-                    .manifests()
-                    .getFirst()
+            ClusterManifest first = SimulatedClusters.manifest()
                     .put("/config", "{path.repo: [/snapshots]}")
                     .putInPool("data", "replicas", "" + DATA_NODES);
             cluster = namespace.apply(first);
             Waiting.until(
                     "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == NODES);
-            elasticsearch = clusters.add((name, pods) -> new LargeCluster(name, pods, indices));
+            elasticsearch = clusters.start(new LargeCluster(cluster.name(), cluster.pods(), indices));
             cluster.awaitSettled(TIMEOUT);
 
             List<String> before = cluster.pods().stream().map(Pods::uid).toList();
@@ -114,7 +112,7 @@ final class ShardsSection implements Section {
                     .forEach(elasticsearch::leaves);
             pods.stream().filter(pod -> pod.getStatus().getPodIP() == null).forEach(pod -> {
                 elasticsearch.joins(pod);
-                SimulatedKubelet.runsAgain(cluster.namespace().client(), pod, SimulatedClusters.address(0));
+                SimulatedKubelet.runsAgain(cluster.namespace().client(), pod);
             });
             return cluster.isSettled();
         });

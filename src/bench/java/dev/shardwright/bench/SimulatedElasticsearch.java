@@ -8,52 +8,46 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CountDownLatch;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import javax.net.ssl.SSLContext;
 
-/** The HTTP port of a cluster, at one address for all of its nodes. */
+/** The HTTP port of all nodes of all clusters. The host name that a client asks for selects the cluster. */
 final class SimulatedElasticsearch implements AutoCloseable {
-    private final InetSocketAddress address;
-    private final SSLContext tls;
-    private final EsAnswers answers;
-    private AutoCloseable server;
+    /** An operator that starts connects to all nodes within a short time. */
+    private static final int BACKLOG = 4096;
 
-    /** How the server handles requests. */
-    enum Mode {
-        /** Responds to each request. */
-        ANSWERS,
-        /** Accepts connections, but never sends data. */
-        ACCEPTS,
-        /** Completes the TLS handshake, but never responds. */
-        HANDSHAKES
+    /** By the name of the Service of their nodes. */
+    private final Map<String, EsAnswers> clusters = new ConcurrentHashMap<>();
+
+    private final ServerCertificates certificates = new ServerCertificates(SimulatedElasticsearch::service);
+    private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpsServer server;
+
+    SimulatedElasticsearch(String address) {
+        try {
+            server = HttpsServer.create(new InetSocketAddress(address, Names.HTTP_PORT), BACKLOG);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.setHttpsConfigurator(new HttpsConfigurator(certificates.context()));
+        server.setExecutor(workers);
+        server.createContext("/", exchange -> {
+            String host = exchange.getRequestHeaders().getFirst("Host");
+            respond(clusters.get(service(host)), exchange);
+        });
+        server.start();
     }
 
-    private SimulatedElasticsearch(InetSocketAddress address, SSLContext tls, EsAnswers answers) {
-        this.address = address;
-        this.tls = tls;
-        this.answers = answers;
-        this.server = answering();
+    void add(String cluster, ServerCertificate certificate, EsAnswers answers) {
+        clusters.put(Names.nodesService(cluster), answers);
+        certificates.add(Names.nodesService(cluster), certificate);
     }
 
-    /** Starts a server that responds to requests. */
-    static SimulatedElasticsearch of(String address, SSLContext tls, EsAnswers answers) {
-        return new SimulatedElasticsearch(new InetSocketAddress(address, Names.HTTP_PORT), tls, answers);
-    }
-
-    /** Switches to this mode and closes existing connections. */
-    void setMode(Mode mode) {
-        close();
-        server = switch (mode) {
-            case ANSWERS -> answering();
-            case ACCEPTS -> SilentServer.at(address);
-            case HANDSHAKES -> hangingAfterHandshake();
-        };
-    }
-
-    private AutoCloseable answering() {
-        return serve(exchange -> respond(answers, exchange), () -> {});
+    /** The host name of a node begins with its pod and its Service. */
+    private static String service(String host) {
+        return host.split("[.]", 3)[1];
     }
 
     static void respond(EsAnswers answers, HttpExchange exchange) throws IOException {
@@ -70,47 +64,9 @@ final class SimulatedElasticsearch implements AutoCloseable {
         }
     }
 
-    private AutoCloseable hangingAfterHandshake() {
-        CountDownLatch never = new CountDownLatch(1);
-        return serve(
-                exchange -> {
-                    try (exchange) {
-                        never.await();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                never::countDown);
-    }
-
-    private interface Handler {
-        void handle(HttpExchange exchange) throws IOException;
-    }
-
-    private AutoCloseable serve(Handler handler, Runnable end) {
-        try {
-            HttpsServer https = HttpsServer.create(address, 0);
-            ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
-            https.setHttpsConfigurator(new HttpsConfigurator(tls));
-            https.setExecutor(workers);
-            https.createContext("/", handler::handle);
-            https.start();
-            return () -> {
-                end.run();
-                https.stop(0);
-                workers.shutdownNow();
-            };
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     public void close() {
-        try {
-            server.close();
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+        server.stop(0);
+        workers.shutdownNow();
     }
 }

@@ -4,25 +4,30 @@ import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 
 /** Writes the status of a pod as a kubelet does. */
 final class SimulatedKubelet {
     private SimulatedKubelet() {}
 
-    /** Reports the pod as running and ready at this address. Its init container reports an empty volume. */
-    static void runs(KubernetesClient client, Pod pod, String address) {
-        report(client, pod, address, "{\"data\":\"empty\",\"offer\":\"taken\"}");
+    /** Reports the pod as running and ready. Its init container reports an empty volume. */
+    static void runs(KubernetesClient client, Pod pod) {
+        report(client, pod, "{\"data\":\"empty\",\"offer\":\"taken\"}");
     }
 
     /** Like {@link #runs}, but after a restart: the volume has data. */
-    static void runsAgain(KubernetesClient client, Pod pod, String address) {
-        report(client, pod, address, "{\"data\":\"present\",\"offer\":\"none\"}");
+    static void runsAgain(KubernetesClient client, Pod pod) {
+        report(client, pod, "{\"data\":\"present\",\"offer\":\"none\"}");
     }
 
     /** The number of a pod in its StatefulSet. */
@@ -31,22 +36,21 @@ final class SimulatedKubelet {
         return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
     }
 
-    private static void report(KubernetesClient client, Pod pod, String address, String volume) {
+    private static void report(KubernetesClient client, Pod pod, String volume) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        Pod running = new PodBuilder(pod)
-                .withNewStatus()
+        PodStatus status = new PodStatusBuilder()
                 .withPhase("Running")
-                .withPodIP(address)
-                .addNewPodIP(address)
+                .withPodIP(SimulatedClusters.ADDRESS)
+                .addNewPodIP(SimulatedClusters.ADDRESS)
                 .withStartTime(now)
                 .addToConditions(
                         is("PodScheduled", now), is("Initialized", now), is("ContainersReady", now), is("Ready", now))
                 .addToInitContainerStatuses(prepared(now, volume))
                 .addToContainerStatuses(running(now))
-                .endStatus()
                 .build();
-        running.getMetadata().setResourceVersion(null);
-        client.resource(running).updateStatus();
+        client.resource(pod)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(Map.of("status", status)));
     }
 
     private static PodCondition is(String type, String now) {

@@ -49,16 +49,14 @@ final class ZonesSection implements Section {
                 SimulatedZones hosts = new SimulatedZones(installation.client());
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             zones = hosts;
-            manifest = Fleet.unscheduled(namespace, 1)
-                    .manifests()
-                    .getFirst()
+            manifest = SimulatedClusters.manifest()
                     .put("/placement", "{zoneKey: " + SimulatedZones.KEY + "}")
                     .putInPool("data", "replicas", "" + DATA_NODES);
             cluster = namespace.apply(manifest);
             Waiting.until(
                     "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == DATA_NODES + 3);
             cluster.pods().forEach(zones::schedule);
-            elasticsearch = clusters.add((name, pods) -> new LargeCluster(name, pods, INDICES));
+            elasticsearch = clusters.start(new LargeCluster(cluster.name(), cluster.pods(), INDICES));
             awaitSettled();
             return Pairs.measure(1, () -> restart(IN_A_ZONE), () -> restart(1))
                     .lines("", "with `maxUnavailable: 4`", "one node at a time", TIMES_ONE_AT_A_TIME);
@@ -97,7 +95,7 @@ final class ZonesSection implements Section {
         } else if (pod.getStatus().getPodIP() == null
                 && Instant.now().isAfter(scheduled.get(Pods.uid(pod)).plus(START))) {
             elasticsearch.joins(pod);
-            SimulatedKubelet.runsAgain(client, pod, SimulatedClusters.address(0));
+            SimulatedKubelet.runsAgain(client, pod);
         }
     }
 }

@@ -1,9 +1,9 @@
-# Three master nodes and two data nodes that request more CPU than any Kubernetes node has.
+# Three master nodes and two data nodes. No scheduler is responsible for their pods.
 # The benchmark replaces the version.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:
-  name: unschedulable
+  name: simulated
 spec:
   version: 9.0.0
   nodePools:
@@ -11,13 +11,13 @@ spec:
       replicas: 3
       roles: [master]
       resources:
-        requests: {cpu: "1000", memory: 1Gi}
         limits: {memory: 1Gi}
       storage: {size: 1Gi}
+      podTemplate: {spec: {schedulerName: nobody}}
     - name: data
       replicas: 2
       roles: [data, ingest]
       resources:
-        requests: {cpu: "1000", memory: 1Gi}
         limits: {memory: 1Gi}
       storage: {size: 1Gi}
+      podTemplate: {spec: {schedulerName: nobody}}
