@@ -61,10 +61,10 @@ final class CatchUp {
 
     /** The same for a round in the status, for example if the source did not answer since. */
     static boolean isOutdated(CatchUpStatus last, Instant now) {
-        return Timestamps.parse(last.startedAt())
-                .filter(began -> last.expectedBlockSeconds() != null)
-                .filter(began -> isOutdated(began.plusSeconds(last.expectedBlockSeconds()), now))
-                .isPresent();
+        Optional<Instant> began = Timestamps.parse(last.startedAt());
+        return began.isPresent()
+                && last.expectedBlockSeconds() != null
+                && isOutdated(began.get().plusSeconds(last.expectedBlockSeconds()), now);
     }
 
     /** Whether the user must decide, because writes would be blocked for too long or were blocked for too long. */

@@ -71,15 +71,15 @@ record CopyCheck(Migration migration, MigrationReferences references, MigrationC
                         + " which indices of the target may be overwritten"));
         MigrationSpec spec = migration.getSpec();
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
-        clusters.findOnTarget(
-                        newIndices(counts, earlier).stream().map(renamed::of).toList())
-                .ifPresent(index -> {
-                    throw new FailedException(
-                            SnapshotReason.IndexConflict,
-                            "index " + index + " is new on the source, but the target already has an index of this"
-                                    + " name that this Migration did not create: delete one of them, or exclude it in"
-                                    + " spec.indices, and create a new Migration");
-                });
+        Optional<String> taken = clusters.findOnTarget(
+                newIndices(counts, earlier).stream().map(renamed::of).toList());
+        if (taken.isPresent()) {
+            throw new FailedException(
+                    SnapshotReason.IndexConflict,
+                    "index " + taken.get() + " is new on the source, but the target already has an index of this"
+                            + " name that this Migration did not create: delete one of them, or exclude it in"
+                            + " spec.indices, and create a new Migration");
+        }
     }
 
     /** An index of the source that has changed since the last snapshot; empty if the snapshot has all documents. */

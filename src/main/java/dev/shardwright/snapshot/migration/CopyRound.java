@@ -44,9 +44,10 @@ record CopyRound(Migration migration, MigrationReferences references) {
     void requireRepositories() {
         for (SnapshotRepository repository :
                 List.of(children().source(), children().target())) {
-            RepositoryReadiness.blocker(child(repository)).ifPresent(why -> {
-                throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
-            });
+            Optional<String> blocker = RepositoryReadiness.blocker(child(repository));
+            if (blocker.isPresent()) {
+                throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
+            }
         }
     }
 
@@ -68,12 +69,10 @@ record CopyRound(Migration migration, MigrationReferences references) {
 
     /** A Restore of this round must have finished, successfully or not. */
     void requireNoRestore() {
-        references
-                .find(children().restore(number(migration)))
-                .filter(restore -> !restore.hasFinished())
-                .ifPresent(restore -> {
-                    throw running(restore, Optional.empty());
-                });
+        Optional<Restore> restore = references.find(children().restore(number(migration)));
+        if (restore.isPresent() && !restore.get().hasFinished()) {
+            throw running(restore.get(), Optional.empty());
+        }
     }
 
     /** The Snapshot of this round; empty if it does not exist or does not belong to the Migration. */

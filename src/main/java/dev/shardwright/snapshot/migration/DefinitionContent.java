@@ -58,9 +58,10 @@ final class DefinitionContent {
 
     /** The pipeline or policy that an index setting names. */
     static Stream<Definition> inSetting(String key, String value) {
-        return Stream.ofNullable(NAMING_SETTINGS.get(key))
-                .filter(kind -> !value.isBlank() && !value.equals("_none") && !value.equals("null"))
-                .map(kind -> kind.named(value));
+        if (!NAMING_SETTINGS.containsKey(key) || value.isBlank() || value.equals("_none") || value.equals("null")) {
+            return Stream.empty();
+        }
+        return Stream.of(NAMING_SETTINGS.get(key).named(value));
     }
 
     /** The synonym sets and inference endpoints in mappings and nested settings. */

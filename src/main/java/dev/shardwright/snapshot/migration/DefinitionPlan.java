@@ -70,23 +70,28 @@ final class DefinitionPlan {
     void addTemplatesFor(List<String> names) {
         for (String name : names) {
             Optional<String> template = TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name);
-            template.ifPresentOrElse(found -> add(Kind.IndexTemplate.named(found)), () -> TemplateRule.matching(
-                            all(source, Kind.LegacyTemplate), name)
-                    .forEach(legacy -> add(Kind.LegacyTemplate.named(legacy))));
+            if (template.isPresent()) {
+                add(Kind.IndexTemplate.named(template.get()));
+            } else {
+                TemplateRule.matching(all(source, Kind.LegacyTemplate), name)
+                        .forEach(legacy -> add(Kind.LegacyTemplate.named(legacy)));
+            }
         }
         Map<String, JsonNode> after = templatesAfter(Kind.IndexTemplate);
         for (String name : names) {
             Optional<String> before = TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name);
-            TemplateRule.indexTemplate(after, name)
-                    .filter(template -> !before.equals(Optional.of(template)))
-                    .filter(template -> before.filter(own -> isSkipped(Kind.IndexTemplate.named(own)))
-                            .isEmpty())
-                    .map(Kind.IndexTemplate::named)
-                    .filter(template -> !isSkipped(template))
-                    .ifPresent(template -> problems.putIfAbsent(
-                            template,
-                            "applies to new indices such as " + name + " on the target, but not on the source: change"
-                                    + " its patterns or its priority on the target"));
+            Optional<String> applied = TemplateRule.indexTemplate(after, name);
+            if (applied.isEmpty() || applied.equals(before)) {
+                continue;
+            }
+            Definition template = Kind.IndexTemplate.named(applied.get());
+            if (isSkipped(template) || (before.isPresent() && isSkipped(Kind.IndexTemplate.named(before.get())))) {
+                continue;
+            }
+            problems.putIfAbsent(
+                    template,
+                    "applies to new indices such as " + name + " on the target, but not on the source: change"
+                            + " its patterns or its priority on the target");
         }
     }
 
@@ -98,16 +103,17 @@ final class DefinitionPlan {
                         .isEmpty()) {
             return;
         }
-        TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name)
+        Optional<Definition> template = TemplateRule.indexTemplate(all(source, Kind.IndexTemplate), name)
                 .map(Kind.IndexTemplate::named)
                 .or(() -> TemplateRule.matching(all(source, Kind.LegacyTemplate), name).stream()
                         .map(Kind.LegacyTemplate::named)
-                        .findFirst())
-                .filter(template -> !isSkipped(template))
-                .ifPresent(template -> problems.putIfAbsent(
-                        template,
-                        "does not match " + newName + ", which rolls over: create a template for the new names on the"
-                                + " target"));
+                        .findFirst());
+        if (template.isPresent() && !isSkipped(template.get())) {
+            problems.putIfAbsent(
+                    template.get(),
+                    "does not match " + newName + ", which rolls over: create a template for the new names on the"
+                            + " target");
+        }
     }
 
     private Map<String, JsonNode> templatesAfter(Kind kind) {
@@ -168,10 +174,12 @@ final class DefinitionPlan {
         if (wanted.isEmpty()) {
             // Otherwise the source works without it, for example without an optional pipeline.
             if (kind == Kind.ComponentTemplate && source.all(kind).isEmpty()) {
-                target.find(definition)
-                        .ifPresentOrElse(
-                                content -> use(definition, content),
-                                () -> addProblem(definition, "cannot be read on the source: create it on the target"));
+                Optional<JsonNode> onTarget = target.find(definition);
+                if (onTarget.isPresent()) {
+                    use(definition, onTarget.get());
+                } else {
+                    addProblem(definition, "cannot be read on the source: create it on the target");
+                }
             }
             return;
         }

@@ -49,12 +49,14 @@ record EarlierMigration(
                 : MigrationMark.read(migration, clusters.source())
                         .filter(found -> found.state() != MigrationMark.State.Open);
         if (mark.isEmpty()) {
+            if (!isFromBackup() || MigrationContext.move(migration) == Move.RollBack) {
+                return Optional.empty();
+            }
             return Optional.of(
-                            report().putBack("this Migration is a copy from a backup of Kubernetes, and the target does"
-                                    + " not show that it has succeeded. Nothing was changed. Check which cluster the application"
-                                    + " uses, and whether the source accepts writes. If it uses the source, delete the copied"
-                                    + " indices on the target, and create a Migration with another name"))
-                    .filter(status -> isFromBackup() && MigrationWorkflow.move(migration) != Move.RollBack);
+                    report().putBack("this Migration is a copy from a backup of Kubernetes, and the target does"
+                            + " not show that it has succeeded. Nothing was changed. Check which cluster the application"
+                            + " uses, and whether the source accepts writes. If it uses the source, delete the copied"
+                            + " indices on the target, and create a Migration with another name"));
         }
         boolean usesTarget =
                 new TrafficSwitch(migration).pointsTo(migration.getSpec().target(), references.service(migration));
@@ -86,8 +88,9 @@ record EarlierMigration(
                         .observedGeneration(migration.getMetadata().getGeneration())
                         .conditions(conditions)
                         .build(),
-                Optional.<Runnable>of(this::markSuccess)
-                        .filter(wanted -> Conditions.isTrue(migration, MigrationReport.SUCCEEDED)));
+                Conditions.isTrue(migration, MigrationReport.SUCCEEDED)
+                        ? Optional.of(this::markSuccess)
+                        : Optional.empty());
         return new EarlierPolicies(run, clusters.target(), finished);
     }
 

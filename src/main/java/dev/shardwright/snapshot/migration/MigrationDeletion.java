@@ -30,13 +30,13 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
 
     private final WorkflowRun<Migration, MigrationStatus> run;
     private final MigrationReferences references;
-    private final MigrationWorkflow migration;
+    private final MigrationContext context;
 
     MigrationDeletion(
             WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.run = run;
         this.references = references;
-        this.migration = new MigrationWorkflow(run, references, connections);
+        this.context = new MigrationContext(run, references, connections);
     }
 
     /** The cluster that the application uses. */
@@ -49,7 +49,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
     @Override
     public void run() {
         if (!isFree(run.resource())) {
-            migration.waitForClusters();
+            context.waitForClusters();
             if (references.isSourceDeleted(run.resource())) {
                 startPolicies();
                 references.releaseSecrets(run.resource());
@@ -75,7 +75,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            migration.policies().start();
+            context.policies().start();
         } catch (WaitingException e) {
             TargetPolicies.message(deleted.getStatus().pendingPolicies())
                     .ifPresent(message -> references.warn(deleted, SnapshotReason.LeftBehind, message));
@@ -100,9 +100,10 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
                             SnapshotReason.Deleted,
                             "the Migration is being deleted, and the application uses the source"));
         }
-        migration.openSource();
+        RollBackSteps steps = new RollBackSteps(context);
+        steps.openSource();
         try {
-            migration.removeAliases();
+            steps.removeAliases();
             run.write(report().rolledBack());
         } catch (WaitingException e) {
             // The deletion does not wait for the target. An event lists the aliases.
@@ -121,7 +122,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
      */
     static Usage usage(Migration migration, Optional<Service> service) {
         TrafficSwitch traffic = new TrafficSwitch(migration);
-        if (MigrationWorkflow.move(migration) == Move.RollBack
+        if (MigrationContext.move(migration) == Move.RollBack
                 || traffic.pointsTo(migration.getSpec().source(), service)) {
             return Usage.Source;
         }

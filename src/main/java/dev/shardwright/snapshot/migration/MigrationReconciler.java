@@ -6,6 +6,8 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
+import dev.shardwright.workflow.Workflow;
+import dev.shardwright.workflow.WorkflowRun;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,10 +63,14 @@ public final class MigrationReconciler
         boolean isDone = isOver
                 && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration())
                 && !EarlierPolicies.areDue(resource);
-        return reconcile(resource, context, isDone, run -> {
-            MigrationWorkflow workflow = new MigrationWorkflow(run, references, clusters);
-            return MigrationWorkflow.isOver(run.resource()) ? workflow.earlier().finished() : workflow;
-        });
+        return reconcile(resource, context, isDone, this::workflow);
+    }
+
+    private Workflow<MigrationStatus> workflow(WorkflowRun<Migration, MigrationStatus> run) {
+        if (MigrationWorkflow.isOver(run.resource())) {
+            return new MigrationContext(run, references, clusters).earlier().finished();
+        }
+        return new MigrationWorkflow(run, references, clusters);
     }
 
     @Override

@@ -255,10 +255,8 @@ final class MigrationReport {
     }
 
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase) {
-        Long seconds = Optional.ofNullable(next.build().catchUp())
-                .filter(rounds -> FOLLOWED_BY_BLOCK.contains(phase))
-                .map(CatchUpStatus::expectedBlockSeconds)
-                .orElse(null);
+        CatchUpStatus rounds = next.build().catchUp();
+        Long seconds = rounds != null && FOLLOWED_BY_BLOCK.contains(phase) ? rounds.expectedBlockSeconds() : null;
         String expected = seconds == null ? "" : ". Writes are expected to be blocked for " + seconds + " s";
         SnapshotReason reason = reason(phase);
         return at(next, phase, reason, message(reason) + expected);

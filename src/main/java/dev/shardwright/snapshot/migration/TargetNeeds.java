@@ -36,9 +36,11 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                 exceptions(spec).skip(),
                 ignored);
         for (IndexDetails index : source.details()) {
-            new TreeMap<>(index.settings()).forEach((key, value) -> DefinitionContent.inSetting(key, value)
-                    .filter(definition -> !ignored.contains(key))
-                    .forEach(plan::add));
+            new TreeMap<>(index.settings()).forEach((key, value) -> {
+                if (!ignored.contains(key)) {
+                    DefinitionContent.inSetting(key, value).forEach(plan::add);
+                }
+            });
         }
         Map<String, JsonNode> analysis = clusters.source().require(api -> api.analysis(source.indices()));
         source.indices().stream()

@@ -63,17 +63,19 @@ record TargetPreparation(
 
     /** The workflow waits until the target has what the indices need. */
     void require(SourceIndices source) {
-        prepare(source).ifPresent(why -> {
-            throw new WaitingException(SnapshotReason.TargetNotPrepared, why);
-        });
+        Optional<String> obstacle = prepare(source);
+        if (obstacle.isPresent()) {
+            throw new WaitingException(SnapshotReason.TargetNotPrepared, obstacle.get());
+        }
     }
 
     /** What the user must correct; empty if the target now has what the indices need. */
     Optional<String> prepare(SourceIndices source) {
         Migration migration = run.resource();
-        problem(migration.getSpec()).ifPresent(why -> {
-            throw new WaitingException(SnapshotReason.InvalidSpec, why);
-        });
+        Optional<String> problem = problem(migration.getSpec());
+        if (problem.isPresent()) {
+            throw new WaitingException(SnapshotReason.InvalidSpec, problem.get());
+        }
         if (!isReady()) {
             new TargetPolicies(migration, references, clusters).stopEarlier();
         }

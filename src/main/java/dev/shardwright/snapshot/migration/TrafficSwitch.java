@@ -100,13 +100,14 @@ record TrafficSwitch(Migration migration, ClusterDomain domain) {
      * resourceVersion of the existing one, so that a Service that another client changes in the meantime is not overwritten.
      */
     Optional<Service> pointingTo(MigrationSide side, Optional<Service> there) {
-        return Optional.of(side)
-                .filter(wanted -> isWanted())
-                .map(this::host)
-                .filter(host -> there.map(Service::getSpec)
-                        .filter(s -> TYPE.equals(s.getType()) && host.equals(s.getExternalName()))
-                        .isEmpty())
-                .map(host -> service(host, there));
+        if (!isWanted()) {
+            return Optional.empty();
+        }
+        String host = host(side);
+        boolean pointsThere = there.map(Service::getSpec)
+                .filter(s -> TYPE.equals(s.getType()) && host.equals(s.getExternalName()))
+                .isPresent();
+        return pointsThere ? Optional.empty() : Optional.of(service(host, there));
     }
 
     private Service service(String host, Optional<Service> there) {

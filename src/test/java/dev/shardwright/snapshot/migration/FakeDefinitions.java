@@ -91,7 +91,7 @@ final class FakeDefinitions implements DefinitionApi {
     public Reply<Outcome<Optional<Map<String, JsonNode>>>> definitions(Kind kind) {
         return forbidden.contains(kind)
                 ? Reply.failure(FailureKind.FORBIDDEN, "status 403")
-                : accepted(Optional.of(all(kind)).filter(all -> !unsupported.contains(kind)));
+                : accepted(unsupported.contains(kind) ? Optional.empty() : Optional.of(all(kind)));
     }
 
     @Override

@@ -124,7 +124,7 @@ final class MigrationStory extends MigrationWorld {
     }
 
     private Cutover.Move move() {
-        return MigrationWorkflow.move(resource);
+        return MigrationContext.move(resource);
     }
 
     /** A Migration that has switched is created again, with or without the data of its target. It only creates a missing Service. */
@@ -582,9 +582,9 @@ final class MigrationStory extends MigrationWorld {
     }
 
     private boolean pointsToTarget() {
-        return service.filter(s -> !new TrafficSwitch(resource).isTaken(service))
-                .filter(s -> s.getSpec().getExternalName().startsWith("new"))
-                .isPresent();
+        return service.isPresent()
+                && !new TrafficSwitch(resource).isTaken(service)
+                && service.get().getSpec().getExternalName().startsWith("new");
     }
 
     private void checkEndState() {

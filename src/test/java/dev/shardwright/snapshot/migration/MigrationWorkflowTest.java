@@ -457,7 +457,7 @@ class MigrationWorkflowTest {
 
     @Test
     void aSourceThatKeepsChangingPreventsTheSwitch() {
-        for (int i = 0; i < MigrationWorkflow.MOST_ROUNDS; i++) {
+        for (int i = 0; i < LastCopySteps.MOST_ROUNDS; i++) {
             migration.clientFor(Phase.DeltaRestoring);
             write("logs");
             migration.clientFor(Phase.Blocking);

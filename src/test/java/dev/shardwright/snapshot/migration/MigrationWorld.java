@@ -75,7 +75,7 @@ class MigrationWorld extends SimulatedResource<Migration, MigrationStatus> imple
 
     /** Runs the workflow for a Migration that has finished. */
     final boolean complete() {
-        return run(run -> new MigrationWorkflow(run, this, clusters()).earlier().finished());
+        return run(run -> new MigrationContext(run, this, clusters()).earlier().finished());
     }
 
     /** Runs the deletion workflow. */
