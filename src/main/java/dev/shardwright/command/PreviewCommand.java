@@ -13,7 +13,6 @@ import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.live.LiveCluster;
 import dev.shardwright.preview.output.Format;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -75,17 +75,11 @@ final class PreviewCommand implements Callable<Integer> {
             description = "for manifests without a namespace; default: that of the context")
     String namespace;
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: KUBECONFIG, or ~/.kube/config")
-    Path kubeconfig;
+    @Mixin
+    KubeconfigOptions kubeconfig = new KubeconfigOptions();
 
-    @Option(names = "--context", paramLabel = "NAME", description = "the context of the kubeconfig")
-    String context;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "show this help")
-    boolean help;
+    @Mixin
+    HelpOption help;
 
     private final Terminal terminal;
 
@@ -122,15 +116,15 @@ final class PreviewCommand implements Callable<Integer> {
         if (names.contains("-") && against.contains("-")) {
             throw new InvalidInputException("standard input can have the new or the old manifests, but not both");
         }
-        if (!usesCluster() && (kubeconfig != null || context != null)) {
+        if (!usesCluster() && (kubeconfig.file != null || kubeconfig.context != null)) {
             throw new InvalidInputException(
                     "--against and --offline use no cluster: remove them, or --kubeconfig and --context");
         }
         if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
             throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
         }
-        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
-            throw new InvalidInputException("--kubeconfig: " + kubeconfig + " cannot be read");
+        if (kubeconfig.file != null && !Files.isReadable(kubeconfig.file)) {
+            throw new InvalidInputException("--kubeconfig: " + kubeconfig.file + " cannot be read");
         }
     }
 
@@ -141,7 +135,9 @@ final class PreviewCommand implements Callable<Integer> {
     private Baseline baseline() {
         if (usesCluster()) {
             return LiveCluster.connect(
-                    Optional.ofNullable(kubeconfig), Optional.ofNullable(context), Optional.ofNullable(namespace));
+                    Optional.ofNullable(kubeconfig.file),
+                    Optional.ofNullable(kubeconfig.context),
+                    Optional.ofNullable(namespace));
         }
         String assumed = Objects.requireNonNullElse(namespace, "");
         if (against.isEmpty()) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code takeover}. */
@@ -105,17 +106,11 @@ final class TakeoverCommand implements Callable<Integer> {
                     "stop if one wait lasts longer, such as 90s, 6m or 1h; a plain number is minutes; default: 30m")
     String timeout = "30";
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: KUBECONFIG, or ~/.kube/config")
-    Path kubeconfig;
+    @Mixin
+    KubeconfigOptions kubeconfig = new KubeconfigOptions();
 
-    @Option(names = "--context", paramLabel = "NAME", description = "the context of the kubeconfig")
-    String context;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "show this help")
-    boolean help;
+    @Mixin
+    HelpOption help;
 
     private final Terminal terminal;
 
@@ -161,7 +156,8 @@ final class TakeoverCommand implements Callable<Integer> {
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
             return new UserCluster(
-                            new Kubeconfig(Optional.ofNullable(kubeconfig), Optional.ofNullable(context)),
+                            new Kubeconfig(
+                                    Optional.ofNullable(kubeconfig.file), Optional.ofNullable(kubeconfig.context)),
                             Optional.ofNullable(namespace))
                     .run(
                             new TakeoverRequest(
@@ -182,8 +178,8 @@ final class TakeoverCommand implements Callable<Integer> {
 
     private CommandLines commandLines() {
         List<String> connection = new ArrayList<>();
-        addOption(connection, "--context", context);
-        addOption(connection, "--kubeconfig", kubeconfig);
+        addOption(connection, "--context", kubeconfig.context);
+        addOption(connection, "--kubeconfig", kubeconfig.file);
         List<String> options = new ArrayList<>();
         addOption(options, "--source", source);
         addOption(options, "--http-ca", httpCa);

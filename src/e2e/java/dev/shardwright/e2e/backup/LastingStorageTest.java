@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backups are green only on storage that lasts, and only while their files exist. */
 @EndToEnd
@@ -35,13 +35,9 @@ class LastingStorageTest {
 
     private Resources resources;
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "version {0}")
-    @MethodSource("majors")
+    @EachMajorVersion
     @DisplayName("an emptyDir and the data volume protect nothing, and a restart shows which snapshots are gone")
     void restartOfTheOnlyNode(int major, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();

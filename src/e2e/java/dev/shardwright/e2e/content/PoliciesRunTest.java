@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -24,7 +25,6 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** ILM runs a policy with the roles of its writer. The stand-in for ILM tries a rollover with them. */
 @EndToEnd
@@ -41,12 +41,8 @@ class PoliciesRunTest {
     private Cluster cluster;
     private Elastic elastic;
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @ParameterizedTest(name = "version {0}: at once, after an upgrade, for an external user, and after the deletion")
-    @MethodSource("majors")
+    @EachMajorVersion
     @DisplayName("They run on")
     void story(int major, TestNamespaces namespaces, Operator operator) {
         TestPlugin.requireFor("a step of ILM on request");

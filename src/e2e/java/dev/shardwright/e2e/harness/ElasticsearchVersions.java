@@ -55,6 +55,11 @@ public final class ElasticsearchVersions {
         return newestFirst.stream().map(ElasticVersion::major).distinct().toList();
     }
 
+    /** The arguments of a test with {@link EachMajorVersion}. */
+    static List<Integer> availableMajors() {
+        return AVAILABLE.majors();
+    }
+
     /** The newest version of this major version. Skips the test if there is none. */
     public String major(int major) {
         return newestFirst.stream()

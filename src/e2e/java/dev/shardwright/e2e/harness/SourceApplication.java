@@ -99,13 +99,6 @@ public final class SourceApplication {
     }
 
     private List<String> lines() {
-        return namespace
-                .client()
-                .pods()
-                .inNamespace(namespace.name())
-                .withName("application")
-                .getLog()
-                .lines()
-                .toList();
+        return namespace.log("application");
     }
 }

@@ -201,6 +201,11 @@ public final class TestNamespace implements AutoCloseable {
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
+    /** The lines in the log of a pod with one container. */
+    public List<String> log(String pod) {
+        return client.pods().inNamespace(name).withName(pod).getLog().lines().toList();
+    }
+
     public Cluster cluster(String cluster) {
         return new Cluster(this, cluster);
     }

@@ -35,13 +35,6 @@ public record TrustingClients(TestNamespace namespace) {
                 .isEmpty()) {
             return List.of();
         }
-        return namespace
-                .client()
-                .pods()
-                .inNamespace(namespace.name())
-                .withName(POD)
-                .getLog()
-                .lines()
-                .toList();
+        return namespace.log(POD);
     }
 }

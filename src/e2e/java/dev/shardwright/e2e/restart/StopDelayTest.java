@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -12,11 +13,9 @@ import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The preStop hook works with the launcher and the Java of each version. */
 @EndToEnd
@@ -29,12 +28,8 @@ class StopDelayTest {
     /** Half of the grace period, after which Kubernetes kills the node. */
     private static final Duration STOP = Duration.ofSeconds(70);
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @ParameterizedTest(name = "Stop delay: a node of version {0} answers during the delay, and then stops")
-    @MethodSource("majors")
+    @EachMajorVersion
     void answersDuringTheDelay(int major, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         ClusterManifest manifest = ClusterManifest.load("single")

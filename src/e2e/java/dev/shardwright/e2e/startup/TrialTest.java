@@ -6,18 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A trial fails, its cause is corrected outside of the spec, and the next one passes. */
 @EndToEnd
@@ -30,12 +29,8 @@ class TrialTest {
               {name: elasticsearch, env: [{name: ES_JAVA_OPTS, valueFrom: {secretKeyRef: {name: java, key: options}}}]},
               {name: sidecar, image: '%s', command: [sleep, infinity]}]}}""";
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @ParameterizedTest(name = "Elasticsearch {0}")
-    @MethodSource("majors")
+    @EachMajorVersion
     void nodeRestartsOnlyAfterATrialPodHasStartedBesideTheCluster(
             int major, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();

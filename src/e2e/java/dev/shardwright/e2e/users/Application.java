@@ -89,13 +89,6 @@ record Application(TestNamespace namespace, String secret) {
                         .filter(pod -> Pods.runs(pod, "application"))
                         .isEmpty()
                 ? List.of()
-                : namespace
-                        .client()
-                        .pods()
-                        .inNamespace(namespace.name())
-                        .withName(secret)
-                        .getLog()
-                        .lines()
-                        .toList();
+                : namespace.log(secret);
     }
 }

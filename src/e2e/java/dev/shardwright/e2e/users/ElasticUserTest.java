@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Operator;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The life of the logins of applications, on one node of each major version. */
 @EndToEnd
@@ -55,13 +55,9 @@ class ElasticUserTest {
     private TestNamespace home;
     private Resources users;
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "version {0}: no 401 and no TLS error through rotations, and access ends in two minutes")
-    @MethodSource("majors")
+    @EachMajorVersion
     @DisplayName("An application on")
     void fromTheFirstApplyToTheDeletion(int major, TestNamespaces namespaces, Operator operator) {
         manifest = ClusterManifest.load("single")

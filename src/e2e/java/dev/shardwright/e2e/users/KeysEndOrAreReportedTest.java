@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
@@ -35,7 +36,6 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The API key of a deleted user ends, whatever else the cluster has. If it cannot end, the operator says so. */
 @EndToEnd
@@ -66,13 +66,9 @@ class KeysEndOrAreReportedTest {
     /** It may write to the security index. */
     private Elastic busy;
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @ParameterizedTest(
             name = "version {0}: beside 50,000 keys, without expensive queries, read-only, without the index")
-    @MethodSource("majors")
+    @EachMajorVersion
     @DisplayName("They end or are reported on")
     void story(int major, TestNamespaces namespaces, Operator operator) {
         ClusterManifest manifest = ClusterManifest.load("single")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.cluster.security.PasswordHash;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -25,7 +26,6 @@ import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster whose password of elastic, user files and roles come from Secrets of the user. */
 @EndToEnd
@@ -47,12 +47,8 @@ class OwnCredentialsTest {
             licensed: {indices: [{names: [a], privileges: [read]}]}
             """;
 
-    static List<Integer> majors() {
-        return AVAILABLE.majors();
-    }
-
     @ParameterizedTest(name = "version {0}")
-    @MethodSource("majors")
+    @EachMajorVersion
     @DisplayName("they work, roles that do not are named, and changes need no restart")
     void credentialsOfTheUser(int major, TestNamespaces namespaces, Operator operator) throws GeneralSecurityException {
         operator.awaitReady();
