@@ -42,16 +42,20 @@ public record NodeIdentities(List<SnapshotRepository> repositories) {
 
     /** The AWS identity that a repository needs for the pods of its cluster; empty if it needs none. */
     public static Optional<S3Credentials> aws(SnapshotRepository repository) {
+        if (repository.getSpec().clusterRef() == null) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(repository.getSpec().s3())
-                .filter(s3 -> repository.getSpec().clusterRef() != null)
                 .map(S3Location::credentials)
                 .filter(c -> c.type() == S3Credentials.Type.WebIdentity || c.type() == S3Credentials.Type.PodIdentity);
     }
 
     /** The same for Azure. */
     public static Optional<AzureIdentity> azure(SnapshotRepository repository) {
+        if (repository.getSpec().clusterRef() == null) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(repository.getSpec().azure())
-                .filter(azure -> repository.getSpec().clusterRef() != null)
                 .map(AzureLocation::identity)
                 .filter(identity -> identity.type() == AzureIdentity.Type.WorkloadIdentity)
                 .filter(identity -> identity.clientId() != null && identity.tenantId() != null);

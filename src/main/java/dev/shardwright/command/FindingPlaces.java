@@ -35,7 +35,8 @@ final class FindingPlaces {
 
     private List<PreviewFinding> located(List<PreviewFinding> findings, Manifest manifest) {
         return findings.stream()
-                .map(found -> new PreviewFinding(found.reason(), found.message(), place(found.message(), manifest.json())))
+                .map(found ->
+                        new PreviewFinding(found.reason(), found.message(), place(found.message(), manifest.json())))
                 .toList();
     }
 

@@ -39,9 +39,11 @@ final class PlanOptions {
                 throw new InvalidInputException(option.flag() + " is given twice");
             }
             List<String> words = given.originalStringValues();
-            words.stream().filter(OPTION.asMatchPredicate()).findFirst().ifPresent(word -> {
-                throw new InvalidInputException(UnknownOption.problem(word, parsed.commandSpec()));
-            });
+            for (String word : words) {
+                if (OPTION.matcher(word).matches()) {
+                    throw new InvalidInputException(UnknownOption.problem(word, parsed.commandSpec()));
+                }
+            }
             values.put(option, checked(option, String.join(" ", words)));
         }
     }
@@ -62,13 +64,15 @@ final class PlanOptions {
     }
 
     <T> Optional<T> value(PlanOption option, Function<String, T> parser) {
-        return Optional.ofNullable(values.get(option)).map(text -> {
-            try {
-                return parser.apply(text);
-            } catch (InvalidInputException e) {
-                throw new InvalidInputException(option.flag() + ": " + e.getMessage());
-            }
-        });
+        String text = values.get(option);
+        if (text == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(parser.apply(text));
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException(option.flag() + ": " + e.getMessage());
+        }
     }
 
     <T> T required(PlanOption option, Function<String, T> parser) {
@@ -89,13 +93,12 @@ final class PlanOptions {
 
     /** Refuses options that have no effect for this data. */
     void allowOnly(PlanOption.Use use) {
-        values.keySet().stream()
-                .filter(option -> option.use() != use && option.use() != PlanOption.Use.Both)
-                .findFirst()
-                .ifPresent(option -> {
-                    throw new InvalidInputException(option.flag() + " cannot be used together with "
-                            + (use == PlanOption.Use.TimeBased ? PlanOption.Daily : PlanOption.SearchSize).flag()
-                            + ": see plan --help");
-                });
+        for (PlanOption option : values.keySet()) {
+            if (option.use() != use && option.use() != PlanOption.Use.Both) {
+                throw new InvalidInputException(option.flag() + " cannot be used together with "
+                        + (use == PlanOption.Use.TimeBased ? PlanOption.Daily : PlanOption.SearchSize).flag()
+                        + ": see plan --help");
+            }
+        }
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param changes in their order
  * @param record what the record must have before the changes are made
  */
-record ContentPlan(List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings, ContentRecord record) {
+record ContentPlan(
+        List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings, ContentRecord record) {
 
     static ContentPlan of(
             Declared declared, DeletionPolicy policy, OwnerRule owners, Observed observed, Written written) {

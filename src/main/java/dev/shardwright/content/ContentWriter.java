@@ -104,14 +104,16 @@ final class ContentWriter {
                 }
                 continue;
             }
-            missingTemplate(change, unusable)
-                    .or(() -> send(change).map(answer -> RefusalRule.problem(change, answer)))
-                    .ifPresentOrElse(
-                            problem -> {
-                                failures.putIfAbsent(change.id(), problem);
-                                failed.add(change);
-                            },
-                            () -> made.add(change));
+            Optional<ObjectFinding> problem = missingTemplate(change, unusable);
+            if (problem.isEmpty()) {
+                problem = send(change).map(answer -> RefusalRule.problem(change, answer));
+            }
+            if (problem.isPresent()) {
+                failures.putIfAbsent(change.id(), problem.get());
+                failed.add(change);
+            } else {
+                made.add(change);
+            }
         }
         return failed;
     }
@@ -203,10 +205,12 @@ final class ContentWriter {
         changes.forEach(change -> values.put(change.id().name(), ((Change.SetSetting) change.write()).value()));
         Map<String, String> refused = setAll(values, ContentApi::putClusterSettings);
         for (Change change : changes) {
-            Optional.ofNullable(refused.get(change.id().name()))
-                    .ifPresentOrElse(
-                            answer -> failures.put(change.id(), RefusalRule.problem(change, answer)),
-                            () -> made.add(change));
+            String answer = refused.get(change.id().name());
+            if (answer == null) {
+                made.add(change);
+            } else {
+                failures.put(change.id(), RefusalRule.problem(change, answer));
+            }
         }
     }
 

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  *
  * @param entry its entry in the record; empty if the resource does not manage it
  */
-record Decision(Optional<Entry> entry, List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings) {
+record Decision(
+        Optional<Entry> entry, List<Change> changes, List<ObjectFinding> problems, List<ObjectFinding> warnings) {
     /** The resource no longer manages the object. */
     static final Decision FORGET = unchanged(Optional.empty());
 

@@ -100,9 +100,10 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
         }
         Entry intent = new Entry("", "", tombstone, List.of(), List.of());
         JsonNode aliases = body.path("aliases");
-        Optional<String> rolledOver = rolledOver(body, known)
-                .filter(why -> aliases().isAnyInUse(aliases))
-                .or(() -> aliases().rolledOver(id.name(), aliases));
+        Optional<String> rolledOver = rolledOver(body, known);
+        if (rolledOver.isEmpty() || !aliases().isAnyInUse(aliases)) {
+            rolledOver = aliases().rolledOver(id.name(), aliases);
+        }
         if (rolledOver.isPresent()) {
             String note = ROLLED_OVER + Bodies.digest(body) + " " + rolledOver.get();
             return Decision.unchanged(Optional.of(intent.noting(List.of(note))))

@@ -27,11 +27,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jboss.logging.Logger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The objects that ClusterContents refer to. Restores and Migrations are read only before a change, so they need no cache. */
 final class KubernetesContentReferences implements ContentReferences, WorkflowReconciler.RelatedObjects {
-    private static final Logger LOG = Logger.getLogger(KubernetesContentReferences.class);
+    private static final Logger LOG = LoggerFactory.getLogger(KubernetesContentReferences.class);
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final KubernetesClient client;
@@ -120,9 +121,11 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     @Override
     public void report(ClusterContent content, ContentReason reason, String message) {
         if (reason == ContentReason.ContentLeft) {
-            LOG.warnf(
-                    "ClusterContent %s in %s is deleted: %s",
-                    content.getMetadata().getName(), namespace(content), message);
+            LOG.warn(
+                    "ClusterContent {} in {} is deleted: {}",
+                    content.getMetadata().getName(),
+                    namespace(content),
+                    message);
         }
         EventWriter.Type type =
                 reason == ContentReason.ContentChanged ? EventWriter.Type.Normal : EventWriter.Type.Warning;

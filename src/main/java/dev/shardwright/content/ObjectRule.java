@@ -19,14 +19,18 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         Optional<JsonNode> stored = observed.find(id);
         Optional<String> mark = stored.flatMap(object -> OwnerMark.of(id.section(), object));
         boolean isForeign = stored.isPresent() && !owners.owns(id, mark);
-        Optional<ObjectFinding> refusal = reservedRole(id, stored)
-                .or(() -> stored.filter(object -> mark.isEmpty()).flatMap(object -> builtIn(id, body, object)))
-                .or(() -> isForeign ? owners.refusal(id, mark) : Optional.empty());
+        Optional<ObjectFinding> refusal = reservedRole(id, stored);
+        if (refusal.isEmpty() && stored.isPresent() && mark.isEmpty()) {
+            refusal = builtIn(id, body, stored.get());
+        }
+        if (refusal.isEmpty() && isForeign) {
+            refusal = owners.refusal(id, mark);
+        }
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
         }
         ObjectNode marked = OwnerMark.on(id.section(), body, owners.owner());
-        Entry before = owners.own().entry(id).filter(entry -> !isForeign).orElse(Entry.INTENDED);
+        Entry before = isForeign ? Entry.INTENDED : owners.own().entry(id).orElse(Entry.INTENDED);
         Entry now =
                 Entry.applied(Bodies.digest(body), stored.map(Bodies::digest).orElse(""));
         boolean isCurrent = owners.isOwner(mark)

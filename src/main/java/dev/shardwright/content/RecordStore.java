@@ -31,23 +31,26 @@ final class RecordStore {
         ObjectMeta resource = content.getMetadata();
         String owner = resource.getNamespace() + "/" + resource.getName();
         Origin origin = new Origin(
-                references.kubernetesClusterId(), resource.getUid(), content.getSpec().external() != null);
+                references.kubernetesClusterId(),
+                resource.getUid(),
+                content.getSpec().external() != null);
         List<ContentRecord> all = ContentRecord.in(cluster.require(DataApi::marks));
         Optional<String> uuid = clusterUuid(all, content.getStatus());
         Optional<ContentRecord> found =
                 all.stream().filter(record -> record.owner().equals(owner)).findFirst();
-        Optional<ContentRecord> ofCluster = found.filter(record -> !record.isOfOtherCluster(uuid));
-        ContentRecord own = ofCluster
-                .map(record -> continued(record, origin))
-                .orElseGet(() -> new ContentRecord(
-                        owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of()));
-        // A new UID alone is not worth a write.
-        stored = ofCluster
-                .map(record -> record.origin() != null
-                                && origin.kubernetes().equals(record.origin().kubernetes())
-                        ? record.from(origin)
-                        : record)
-                .or(() -> found.map(ContentRecord::release));
+
+        ContentRecord own;
+        if (found.isPresent() && !found.get().isOfOtherCluster(uuid)) {
+            ContentRecord record = found.get();
+            own = continued(record, origin);
+            // A new UID alone is not worth a write.
+            boolean isOfThisKubernetes = record.origin() != null
+                    && origin.kubernetes().equals(record.origin().kubernetes());
+            stored = Optional.of(isOfThisKubernetes ? record.from(origin) : record);
+        } else {
+            own = new ContentRecord(owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of());
+            stored = found.map(ContentRecord::release);
+        }
         List<ContentRecord> others = all.stream()
                 .filter(record -> !record.owner().equals(owner) && !record.isOfOtherCluster(uuid))
                 .filter(record -> !record.released() && mayExist(record, content))
@@ -58,10 +61,11 @@ final class RecordStore {
 
     /** The cluster is asked unless the status and all records agree. */
     private Optional<String> clusterUuid(List<ContentRecord> all, ClusterContentStatus status) {
-        return Optional.ofNullable(status)
-                .map(ClusterContentStatus::clusterUUID)
-                .filter(uuid -> !all.isEmpty() && all.stream().allMatch(record -> uuid.equals(record.clusterUuid())))
-                .or(() -> cluster.ask(DataApi::identity).clusterUuid());
+        String known = status == null ? null : status.clusterUUID();
+        if (known != null && !all.isEmpty() && all.stream().allMatch(record -> known.equals(record.clusterUuid()))) {
+            return Optional.of(known);
+        }
+        return cluster.ask(DataApi::identity).clusterUuid();
     }
 
     /** What a deleted resource in another Kubernetes cluster has left is not ours to remove. */
@@ -102,8 +106,7 @@ final class RecordStore {
 
     /** Writes the record if it differs from the one in the cluster. One without entries is deleted. */
     void write(ContentRecord record) {
-        Optional<ContentRecord> next =
-                Optional.of(record).filter(any -> !any.entries().isEmpty());
+        Optional<ContentRecord> next = record.entries().isEmpty() ? Optional.empty() : Optional.of(record);
         if (next.equals(stored)) {
             return;
         }

@@ -95,17 +95,19 @@ final class SpecRule {
     }
 
     private static Optional<String> invalidIndex(JsonNode body) {
-        return body.path("aliases")
-                .propertyStream()
-                .flatMap(alias -> invalidIndexName("the alias " + alias.getKey(), alias.getKey())
-                        .or(() -> Optional.of("the alias " + alias.getKey() + " must be an object, for example {}")
-                                .filter(why -> !alias.getValue().isObject()))
-                        .stream())
-                .findFirst()
-                .or(() -> Bodies.indexSettings(body.path("settings")).keySet().stream()
-                        .filter(key -> !isValid(ONE_OBJECT, key))
-                        .map(key -> "the setting " + key + " must not contain * or a comma")
-                        .findFirst());
+        for (Map.Entry<String, JsonNode> alias : body.path("aliases").properties()) {
+            Optional<String> ofName = invalidIndexName("the alias " + alias.getKey(), alias.getKey());
+            if (ofName.isPresent()) {
+                return ofName;
+            }
+            if (!alias.getValue().isObject()) {
+                return Optional.of("the alias " + alias.getKey() + " must be an object, for example {}");
+            }
+        }
+        return Bodies.indexSettings(body.path("settings")).keySet().stream()
+                .filter(key -> !isValid(ONE_OBJECT, key))
+                .map(key -> "the setting " + key + " must not contain * or a comma")
+                .findFirst();
     }
 
     private static Optional<String> reserved(ObjectId id, boolean isManaged) {

@@ -31,22 +31,21 @@ final class ClientCertificates {
 
     private static void authorities(ClusterDraft cluster, PoolDraft pool, Settings.Setting files) {
         for (String path : ValueList.of(files.value())) {
-            pool.pod()
-                    .file(path)
-                    .ifPresentOrElse(
-                            file -> {
-                                ObjectNode authority = cluster.spec().objectNode();
-                                if (file.secretName().isEmpty()) {
-                                    authority.put("configMapName", file.configMapName());
-                                } else {
-                                    authority.put("secretName", file.secretName());
-                                }
-                                cluster.add(
-                                        "/http/tls/clientCAs",
-                                        file.key().equals("ca.crt") ? authority : authority.put("key", file.key()));
-                            },
-                            () -> files.refuse(path + " is not a file of a Secret or a ConfigMap. Add its authority to"
-                                    + " http.tls.clientCAs"));
+            var found = pool.pod().file(path);
+            if (found.isEmpty()) {
+                files.refuse(
+                        path + " is not a file of a Secret or a ConfigMap. Add its authority to http.tls.clientCAs");
+                continue;
+            }
+            var file = found.get();
+            ObjectNode authority = cluster.spec().objectNode();
+            if (file.secretName().isEmpty()) {
+                authority.put("configMapName", file.configMapName());
+            } else {
+                authority.put("secretName", file.secretName());
+            }
+            cluster.add(
+                    "/http/tls/clientCAs", file.key().equals("ca.crt") ? authority : authority.put("key", file.key()));
         }
     }
 }

@@ -82,9 +82,10 @@ record ElasticChart() implements Chart {
         ClientCertificates.convert(cluster, pool);
         String key = path(settings, ClientCertificates.SSL + "key");
         Optional<Settings.Setting> certificate = certificate(settings, ClientCertificates.SSL);
-        certificate
-                .filter(given -> tls)
-                .ifPresent(given -> ChartSecurity.httpCertificate(cluster, pool, given.text(), key, given.field()));
+        if (tls) {
+            certificate.ifPresent(
+                    given -> ChartSecurity.httpCertificate(cluster, pool, given.text(), key, given.field()));
+        }
         certificate(settings, SECURITY + "transport.ssl.")
                 .ifPresent(given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), given.field()));
         settings.skipIf(SECURITY + "transport.ssl.enabled", "false");

@@ -163,7 +163,8 @@ final class Field {
         require(
                 node -> Quantities.bytes(node.asText()).filter(n -> n >= 0).isPresent(),
                 "must be a quantity such as 2Gi or 500m");
-        return Optional.of(take()).filter(node -> exists()).map(JsonNode::asText);
+        JsonNode taken = take();
+        return exists() ? Optional.of(taken.asText()) : Optional.empty();
     }
 
     /** Labels or annotations. */

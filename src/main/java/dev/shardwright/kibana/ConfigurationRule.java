@@ -68,11 +68,12 @@ final class ConfigurationRule {
         HttpCertificate http = credentials.certificate();
         // With an earlier certificate, everything else can change.
         boolean hasCertificate = http.certificate().isPresent();
-        List<KibanaFinding> obstacles = Stream.concat(obstacles(), http.finding().filter(any -> !hasCertificate).stream())
+        List<KibanaFinding> obstacles = Stream.concat(
+                        obstacles(), hasCertificate ? Stream.empty() : http.finding().stream())
                 .toList();
         List<KibanaFinding> findings = Stream.of(
                         held.stream(),
-                        http.finding().filter(any -> hasCertificate).stream(),
+                        hasCertificate ? http.finding().stream() : Stream.<KibanaFinding>empty(),
                         obstacles.stream(),
                         cluster.problemOfImage(view).stream())
                 .flatMap(Function.identity())

@@ -26,7 +26,8 @@ record KibanaConfiguration(List<KibanaFinding> findings, List<Secret> certificat
      * @param pods empty if Kibana cannot start yet
      * @param finding why the keys or the Snapshot prevent a change
      */
-    record Change(Optional<Secret> keys, Optional<Snapshot> snapshot, Optional<Pods> pods, Optional<KibanaFinding> finding) {
+    record Change(
+            Optional<Secret> keys, Optional<Snapshot> snapshot, Optional<Pods> pods, Optional<KibanaFinding> finding) {
         static final Change NONE = new Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 

@@ -47,16 +47,27 @@ final class KibanaObserver {
                 objects(kibana),
                 caches.pods(kibana));
         ObservedCluster cluster = cluster(view);
-        Optional<ElasticVersion> version =
-                cluster.version(view).filter(any -> view.orphans().isEmpty());
+        Optional<ElasticVersion> version = cluster.version(view);
+        if (version.isEmpty() || !view.orphans().isEmpty()) {
+            return new KibanaObservation(view, cluster, Optional.empty(), Optional.empty());
+        }
         return new KibanaObservation(
                 view,
                 cluster,
-                version.isPresent() && view.mayNeedKeys() ? sharedKeys(view) : Optional.empty(),
-                version.filter(any -> view.spec().snapshotBeforeUpgrade()
-                                && !view.spec().paused())
-                        .flatMap(to -> cluster.upgradedFrom(view, to).map(from -> UpgradeSnapshot.name(view, from, to)))
-                        .map(name -> snapshot(kibana, name)));
+                view.mayNeedKeys() ? sharedKeys(view) : Optional.empty(),
+                snapshotBefore(version.get(), view, cluster));
+    }
+
+    /** The Snapshot that an upgrade to this version waits for; empty if it needs none. */
+    private Optional<UpgradeSnapshot> snapshotBefore(ElasticVersion to, KibanaView view, ObservedCluster cluster) {
+        if (!view.spec().snapshotBeforeUpgrade() || view.spec().paused()) {
+            return Optional.empty();
+        }
+        Optional<ElasticVersion> from = cluster.upgradedFrom(view, to);
+        if (from.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(snapshot(view.kibana(), UpgradeSnapshot.name(view, from.get(), to)));
     }
 
     private List<HasMetadata> objects(Kibana kibana) {
@@ -79,8 +90,11 @@ final class KibanaObserver {
     /** The cluster is not asked while there are orphans, because nothing is decided before their adoption. */
     private ObservedCluster cluster(KibanaView view) {
         KibanaCluster access = KibanaCluster.of(view.kibana(), link.state(view.kibana(), view.spec()));
+        if (access.target().isEmpty() || !view.orphans().isEmpty()) {
+            return new ObservedCluster(access, Optional.empty(), Optional.empty());
+        }
         Optional<Reply<ClusterPoll.State>> answer =
-                access.target().filter(any -> view.orphans().isEmpty()).flatMap(target -> ask(view, access, target));
+                ask(view, access, access.target().get());
         return new ObservedCluster(
                 access, answer, answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)));
     }

@@ -20,6 +20,10 @@ sealed interface KibanaOutcome {
      * @param noAnswer why the cluster does not answer
      * @param maxAge how long the answer of the cluster is valid
      */
-    record Finished(Optional<Rendering> current, List<KibanaFinding> findings, Optional<KibanaFinding> noAnswer, Duration maxAge)
+    record Finished(
+            Optional<Rendering> current,
+            List<KibanaFinding> findings,
+            Optional<KibanaFinding> noAnswer,
+            Duration maxAge)
             implements KibanaOutcome {}
 }

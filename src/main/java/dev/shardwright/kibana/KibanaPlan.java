@@ -39,7 +39,8 @@ sealed interface KibanaPlan {
      * @param noAnswer why it does not answer
      * @param maxAge how long its answer is valid
      */
-    record Configure(Basics basics, KibanaConfiguration configuration, Optional<KibanaFinding> noAnswer, Duration maxAge)
+    record Configure(
+            Basics basics, KibanaConfiguration configuration, Optional<KibanaFinding> noAnswer, Duration maxAge)
             implements KibanaPlan {}
 
     /**

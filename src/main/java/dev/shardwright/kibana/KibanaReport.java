@@ -56,9 +56,7 @@ record KibanaReport(Optional<KibanaStatus> status, Duration next) {
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .sorted()
                         .collect(Collectors.joining(",")),
-                current.filter(c -> isComplete)
-                        .map(Rendering::trustedAuthorities)
-                        .orElse(null),
+                isComplete ? current.map(Rendering::trustedAuthorities).orElse(null) : null,
                 conditions.waitingSince(),
                 conditions.all());
     }

@@ -105,8 +105,11 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
     }
 
     private KibanaFinding withProgress(KibanaFinding why) {
-        return facts().filter(known -> why.reason() == KibanaReason.WaitingForVersion)
-                .map(known -> new KibanaFinding(why.reason(), why.message() + " (nodes with it: " + known.oldest() + ")"))
-                .orElse(why);
+        if (why.reason() != KibanaReason.WaitingForVersion || facts().isEmpty()) {
+            return why;
+        }
+        return new KibanaFinding(
+                why.reason(),
+                why.message() + " (nodes with it: " + facts().get().oldest() + ")");
     }
 }

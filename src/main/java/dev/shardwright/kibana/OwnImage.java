@@ -107,7 +107,8 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
                 rule.version(),
                 rule.finding()
                         .map(why -> asked.isEmpty() && why.message().contains("spec.version")
-                                ? new KibanaFinding(why.reason(), found + ", and counts as spec.version: " + why.message())
+                                ? new KibanaFinding(
+                                        why.reason(), found + ", and counts as spec.version: " + why.message())
                                 : why));
     }
 }

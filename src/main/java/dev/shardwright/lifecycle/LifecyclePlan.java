@@ -131,11 +131,12 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
             IndexDetails index = step.index();
             if (step.action() == Action.Close) {
                 Optional<String> searched = SearchRule.searchedThrough(index.name(), facts);
-                searched.filter(name -> isDue(step))
-                        .ifPresent(name -> keep(
-                                index,
-                                LifecycleReason.KeptOpen,
-                                "it is not closed, because all searches of the " + name + " would fail"));
+                if (searched.isPresent() && isDue(step)) {
+                    keep(
+                            index,
+                            LifecycleReason.KeptOpen,
+                            "it is not closed, because all searches of the " + searched.get() + " would fail");
+                }
                 return searched.isEmpty();
             }
             Optional<String> alias = step.action() == Action.Delete && isDue(step)

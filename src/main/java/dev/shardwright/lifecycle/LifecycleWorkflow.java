@@ -119,8 +119,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             run.repeatAfter(MERGING);
             return;
         }
-        Optional<Step> due =
-                plan.due(run.now()).filter(step -> !run.resource().getSpec().dryRun());
+        Optional<Step> due = run.resource().getSpec().dryRun() ? Optional.empty() : plan.due(run.now());
         Optional<Instant> quiet = parsed.quietTime()
                 .filter(hours -> due.isPresent() && !hours.includes(run.now()))
                 .map(hours -> hours.next(run.now()));
@@ -223,13 +222,13 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         if (!IndexFacts.isBlocked(index)) {
             cluster.require(api -> api.blockWrites(index.name()));
         }
-        cluster.require(api -> continuing(noted(api.merge(index.name()))));
+        cluster.require(api -> continuing(recordIfUnanswered(api.merge(index.name()))));
         // An index with one segment in each shard is not planned again, so it never shows this.
         failed(step, LifecycleReason.ChangeFailed, "it was merged, and a shard still has several segments", NEXT_MERGE);
     }
 
     /** A request without an answer can still arrive, and its merge would then run beside the next one. */
-    private Reply<Outcome<Done>> noted(Reply<Outcome<Done>> merge) {
+    private Reply<Outcome<Done>> recordIfUnanswered(Reply<Outcome<Done>> merge) {
         if (merge instanceof Reply.Failure<Outcome<Done>> failure) {
             Instant until = run.now().plus(LATE);
             failures.put(UNANSWERED_MERGE, new Failure(LifecycleReason.ChangeFailed, failure.message(), until));

@@ -74,9 +74,9 @@ final class AdmissionRule {
     /** The problem of a user that no cluster accepts. */
     static Optional<UserFinding> invalid(ElasticUser user) {
         List<String> roles = user.getSpec().roles();
-        return AccessRule.invalid(roles)
-                .or(() -> Optional.of("at least one role is needed").filter(text -> roles.isEmpty()))
-                .map(problem -> "spec.roles: " + problem)
+        Optional<String> ofRoles =
+                roles.isEmpty() ? Optional.of("at least one role is needed") : AccessRule.invalid(roles);
+        return ofRoles.map(problem -> "spec.roles: " + problem)
                 .or(() -> secretOfCluster(user))
                 .map(message -> UserFinding.stalled(UserReason.InvalidSpec, message));
     }

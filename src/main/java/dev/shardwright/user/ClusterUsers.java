@@ -223,9 +223,10 @@ final class ClusterUsers implements AutoCloseable {
                             .toList(),
                     now());
             nodes.begin(realm.get().target().endpoints());
-            Delivery.Context means = new Delivery.Context(
+            Delivery.Context context = new Delivery.Context(
                     cluster, realm.get(), connection, nodes, roles, secrets, connections, accounts.sealKey());
-            List<Result> results = deliver(means, user -> unsaved.filter(problem -> isChanged(user, stored)));
+            List<Result> results = deliver(
+                    context, user -> unsaved.isPresent() && isChanged(user, stored) ? unsaved : Optional.empty());
             if (unsaved.isEmpty()) {
                 update(trust(results));
             }
@@ -289,7 +290,7 @@ final class ClusterUsers implements AutoCloseable {
             return new ApplicationSecret(user, accounts.sealKey()).read(secrets.find(user, now()));
         }
 
-        private List<Result> deliver(Delivery.Context means, Function<ElasticUser, Optional<UserFinding>> obstacle) {
+        private List<Result> deliver(Delivery.Context context, Function<ElasticUser, Optional<UserFinding>> obstacle) {
             List<Result> results = new ArrayList<>();
             Instant end = now().plus(LONGEST_ROUND);
             while (results.size() < admitted.size() && now().isBefore(end)) {
@@ -299,8 +300,8 @@ final class ClusterUsers implements AutoCloseable {
                         user,
                         obstacle.apply(user)
                                 .map(UserReport::notReady)
-                                .orElseGet(() ->
-                                        reports.attempt(user, new Delivery(means, user, account(user), now())::run))));
+                                .orElseGet(() -> reports.attempt(
+                                        user, new Delivery(context, user, account(user), now())::run))));
             }
             return results;
         }

@@ -43,7 +43,10 @@ final class ConnectionCheck {
      * @param obstacle why a client cannot connect with them
      */
     record Connection(
-            String url, Optional<String> authorities, Optional<IssuedCertificate> client, Optional<UserFinding> obstacle) {}
+            String url,
+            Optional<String> authorities,
+            Optional<IssuedCertificate> client,
+            Optional<UserFinding> obstacle) {}
 
     /** @param namespace that of the cluster */
     ConnectionCheck(UserObjects objects, String namespace) {

@@ -32,7 +32,7 @@ final class Delivery {
     /** If Elasticsearch refuses every key, the operator must not create one in each round. */
     private static final Duration BETWEEN_REFUSED_KEYS = Duration.ofSeconds(30);
 
-    private final Context means;
+    private final Context context;
     private final ElasticUser user;
     private final Account account;
     private final ApplicationSecret secret;
@@ -51,21 +51,21 @@ final class Delivery {
             ConnectionCheck connections,
             String sealKey) {}
 
-    Delivery(Context means, ElasticUser user, Account account, Instant now) {
-        this.means = means;
+    Delivery(Context context, ElasticUser user, Account account, Instant now) {
+        this.context = context;
         this.user = user;
         this.account = account;
-        this.secret = new ApplicationSecret(user, means.sealKey());
-        this.roles = means.roles().known();
+        this.secret = new ApplicationSecret(user, context.sealKey());
+        this.roles = context.roles().known();
         this.now = now;
     }
 
     UserReport run() {
-        Optional<Secret> stored = means.secrets().find(user, now);
+        Optional<Secret> stored = context.secrets().find(user, now);
         if (stored.isPresent() && !secret.isOurs(stored.get())) {
             return UserReport.notReady(taken(stored.get()));
         }
-        Connection connection = means.connections().of(user, means.cluster(), means.realm(), now);
+        Connection connection = context.connections().of(user, context.cluster(), context.realm(), now);
         Optional<Issued> current = current(stored);
         Optional<Issued> wanted = (user.getSpec().credential() == CredentialType.Password
                         ? nextPassword()
@@ -73,7 +73,7 @@ final class Delivery {
                 .or(() -> current);
         wanted.map(issued -> secret.with(issued, connection, stored))
                 .filter(desired -> SecretPatch.isNeeded(desired, stored))
-                .ifPresent(desired -> means.secrets().write(user, desired, stored));
+                .ifPresent(desired -> context.secrets().write(user, desired, stored));
         // An application with an address or a root of its own can use the Secret, so an obstacle does not keep it back.
         Optional<UserFinding> notReady = wanted.filter(this::fitsSpec).isPresent()
                 ? connection
@@ -81,7 +81,7 @@ final class Delivery {
                         .or(() -> whyNotUsable(wanted.get()))
                         .or(this::roleProblem)
                         .or(this::uncheckedRoles)
-                        .or(() -> means.connections().whyNotLoaded(user, connection, means, now))
+                        .or(() -> context.connections().whyNotLoaded(user, connection, context, now))
                 : work;
         return new UserReport(notReady, work, roles.missing(account.roles()));
     }
@@ -119,13 +119,16 @@ final class Delivery {
         List<String> privileges = roles.privileges(account.roles()).orElse(List.of());
         // The first key waits for all roles: an application that reads it once would keep one with too few.
         boolean waitsForRoles = privileges.isEmpty() || account.issue().isEmpty();
-        work = whyNotLoaded(issuer).or(() -> roleProblem().filter(problem -> waitsForRoles));
+        work = whyNotLoaded(issuer);
+        if (work.isEmpty() && waitsForRoles) {
+            work = roleProblem();
+        }
         if (work.isPresent()) {
             return Optional.empty();
         }
         ObjectMeta resource = user.getMetadata();
         KeyMark mark = new KeyMark(resource.getNamespace(), resource.getName(), resource.getUid(), account.roles());
-        switch (means.api().createKey(Issued.basic(issuer), mark)) {
+        switch (context.api().createKey(Issued.basic(issuer), mark)) {
             case Reply.Answer<Outcome<Authentication.ApiKey>>(Outcome.Accepted<Authentication.ApiKey>(var key)) -> {
                 return Optional.of(new Issued(key, AccountRule.issue(user, account, privileges, now)));
             }
@@ -165,12 +168,17 @@ final class Delivery {
 
     /** A node that starts cannot be asked, and may have read the file realm before the change. */
     private Optional<UserFinding> whyNotLoaded(Account.Password login) {
-        Answer answer =
-                means.nodes().ask(means.api(), Issued.basic(login), account.roles(), Optional.of(account.changed()));
-        return finding(answer).or(() -> Optional.of(UserFinding.waiting(
-                        UserReason.WaitingForNodes, "Nodes that are not ready get two minutes to load the new login"))
-                .filter(wait -> means.realm().hasOtherNodes()
-                        && now.isBefore(account.changed().plus(AccountRule.LOADING))));
+        Answer answer = context.nodes()
+                .ask(context.api(), Issued.basic(login), account.roles(), Optional.of(account.changed()));
+        Optional<UserFinding> finding = finding(answer);
+        if (finding.isPresent()) {
+            return finding;
+        }
+        if (context.realm().hasOtherNodes() && now.isBefore(account.changed().plus(AccountRule.LOADING))) {
+            return Optional.of(UserFinding.waiting(
+                    UserReason.WaitingForNodes, "Nodes that are not ready get two minutes to load the new login"));
+        }
+        return Optional.empty();
     }
 
     /** A node that does not answer the operator does not answer the application either, so it refuses nothing. */
@@ -183,14 +191,11 @@ final class Delivery {
 
     /** Elasticsearch names no roles for a key. */
     private Answer ask(Issued issued) {
-        return issued.keyId().isPresent()
-                ? means.nodes().ask(means.api(), issued.login(), List.of(), Optional.empty())
-                : means.nodes()
-                        .ask(
-                                means.api(),
-                                issued.login(),
-                                account.roles(),
-                                Optional.of(account.changed()).filter(time -> !UserReport.wasReady(user)));
+        if (issued.keyId().isPresent()) {
+            return context.nodes().ask(context.api(), issued.login(), List.of(), Optional.empty());
+        }
+        Optional<Instant> changed = UserReport.wasReady(user) ? Optional.empty() : Optional.of(account.changed());
+        return context.nodes().ask(context.api(), issued.login(), account.roles(), changed);
     }
 
     private Optional<UserFinding> finding(Answer answer) {
@@ -202,7 +207,7 @@ final class Delivery {
     }
 
     private UserFinding notLoaded(String node) {
-        Optional<String> paused = PausedLogins.message(means.cluster());
+        Optional<String> paused = PausedLogins.message(context.cluster());
         if (now.isBefore(account.changed().plus(UNTIL_STALLED))) {
             return UserFinding.waiting(
                     UserReason.WaitingForNodes,
@@ -218,10 +223,10 @@ final class Delivery {
     private Optional<UserFinding> roleProblem() {
         if (!roles.covers(account.roles())) {
             return Optional.of(noAnswer("It is not known yet whether the roles exist"
-                    + means.roles().failure().map(why -> ": " + why).orElse("")));
+                    + context.roles().failure().map(why -> ": " + why).orElse("")));
         }
         List<String> missing = roles.missing(account.roles());
-        boolean stalled = means.roles().isOverdue(missing, now)
+        boolean stalled = context.roles().isOverdue(missing, now)
                 || (Conditions.find(user, UserReport.STALLED)
                                 .filter(UserReason.RoleMissing::isOf)
                                 .isPresent()
@@ -246,7 +251,7 @@ final class Delivery {
 
     /** A user that is ready stays so, for example after a restart of the operator. */
     private Optional<UserFinding> uncheckedRoles() {
-        return Optional.of(means.roles().unchecked(account.roles()))
+        return Optional.of(context.roles().unchecked(account.roles()))
                 .filter(unchecked -> !unchecked.isEmpty() && !UserReport.wasReady(user))
                 .map(unchecked -> UserFinding.waiting(
                         UserReason.WaitingForNodes,

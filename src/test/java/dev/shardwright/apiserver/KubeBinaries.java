@@ -36,10 +36,10 @@ final class KubeBinaries {
 
     /** One of {@link #PROGRAMS}, with the API server in the requested version. */
     static Path program(String name) {
-        Path program = folder().resolve(requestedVersion()
-                .filter(version -> name.equals("kube-apiserver"))
-                .map(version -> name + "-" + version)
-                .orElse(name));
+        String file = name.equals("kube-apiserver")
+                ? requestedVersion().map(version -> name + "-" + version).orElse(name)
+                : name;
+        Path program = folder().resolve(file);
         if (!Files.isExecutable(program)) {
             throw new IllegalStateException(program + " is missing: run dev/cluster build " + program.getFileName());
         }

@@ -47,7 +47,7 @@ class LoadBalancerNamesTest {
     void addressOfTheLoadBalancerOfAPoolIsAdded() {
         ElasticCluster cluster = Fixtures.clusterOfPool("service: {type: LoadBalancer}");
         ElasticCluster more = LoadBalancerNames.addTo(
-                cluster, name -> Optional.of(SERVICE).filter(any -> name.equals("es-all-pool")));
+                cluster, name -> name.equals("es-all-pool") ? Optional.of(SERVICE) : Optional.empty());
         assertThat(more.getSpec().http().tls().subjectAltNames()).containsExactly("a1.elb.example.com", "203.0.113.9");
     }
 

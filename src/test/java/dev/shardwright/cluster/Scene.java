@@ -261,7 +261,9 @@ public final class Scene {
     }
 
     private void statefulSet(World world, NodePool pool, ElasticCluster running, ElasticCluster wanted) {
-        Optional<NodePool> now = wanted.getSpec().pool(pool.name()).filter(p -> !behind.contains(pool.name()));
+        Optional<NodePool> now = behind.contains(pool.name())
+                ? Optional.empty()
+                : wanted.getSpec().pool(pool.name());
         int size = sizes.getOrDefault(pool.name(), pool.replicas());
         world.statefulSet(
                 now.isPresent() ? wanted : running, now.orElse(pool), size, s -> sets.forEach(c -> c.accept(s)));

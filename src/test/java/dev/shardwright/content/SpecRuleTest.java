@@ -40,7 +40,9 @@ class SpecRuleTest {
     void refuses(String spec, ContentReason reason) {
         Declared declared = Declared.of(ContentWorld.spec(spec));
         assertThat(declared.bodies()).isEmpty();
-        assertThat(declared.invalid().values()).extracting(ObjectFinding::reason).containsExactly(reason);
+        assertThat(declared.invalid().values())
+                .extracting(ObjectFinding::reason)
+                .containsExactly(reason);
     }
 
     @ParameterizedTest

@@ -105,7 +105,9 @@ class KibanaPlanTest {
         ClusterEndpoint paused =
                 new ClusterEndpoint("ns/es", ACCESS.target().orElseThrow(), Optional.of("it is paused"));
         access = new KibanaCluster(new LinkState.Usable(paused), Optional.empty(), Optional.empty());
-        assertThat(configuration().findings()).extracting(KibanaFinding::message).containsExactly("it is paused");
+        assertThat(configuration().findings())
+                .extracting(KibanaFinding::message)
+                .containsExactly("it is paused");
     }
 
     @Test
@@ -130,7 +132,9 @@ class KibanaPlanTest {
         Workload before = start();
         kibana = kibana("replicas: 3, secureSettings: [{secretName: missing}]");
         secrets.put("missing", Optional.empty());
-        assertThat(configuration().findings()).extracting(KibanaFinding::reason).containsExactly(KibanaReason.SecretMissing);
+        assertThat(configuration().findings())
+                .extracting(KibanaFinding::reason)
+                .containsExactly(KibanaReason.SecretMissing);
         Workload after = workload(configuration().wanted());
         assertThat(after.deployment().getSpec().getTemplate())
                 .isEqualTo(before.deployment().getSpec().getTemplate());

@@ -172,9 +172,10 @@ final class KibanaWorld {
         boolean hasLogin = kibana.at("/spec").has("clusterRef")
                 || api.find(Kind.SECRET, kibana.text("/spec/external/credentialsSecretName"))
                         .isPresent();
-        Optional<String> key = api.find(Kind.SECRET, kibana.text("/spec/encryptionKeysSecretName"))
-                .flatMap(secret -> secret.data(KibanaNames.SAVED_OBJECTS_KEY))
-                .filter(any -> newPodsStart && hasLogin);
+        Optional<String> key = newPodsStart && hasLogin
+                ? api.find(Kind.SECRET, kibana.text("/spec/encryptionKeysSecretName"))
+                        .flatMap(secret -> secret.data(KibanaNames.SAVED_OBJECTS_KEY))
+                : Optional.empty();
         key.ifPresent(known -> start(api, kibana, Labels.ofKibana(kibana.name()), known));
         api.put(kibana.with(json -> {
             ObjectNode status = json.putObject("status");

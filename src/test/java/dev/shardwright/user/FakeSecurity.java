@@ -86,8 +86,8 @@ final class FakeSecurity implements SecurityApi {
 
     /** The operator writes the Secret with the file realm. */
     void store(List<RealmLogin> logins, Map<String, String> roles) {
-        Files files =
-                new Files(logins.stream().collect(Collectors.toMap(RealmLogin::name, login -> login)), Map.copyOf(roles));
+        Files files = new Files(
+                logins.stream().collect(Collectors.toMap(RealmLogin::name, login -> login)), Map.copyOf(roles));
         if (!files.equals(history.lastEntry().getValue())) {
             history.put(clock.instant(), files);
         }

@@ -44,7 +44,8 @@ record ClientLogin(URI url, String authorization, SSLContext tls) {
             Optional<PlainObject> client) {
         String host = service + "." + owner.namespace() + ".svc";
         if (owner.at("/spec/http/tls/disabled").asBoolean()) {
-            return new ClientLogin(URI.create("http://" + host + ":" + port), authorization, StrictTls.context("", "", ""));
+            return new ClientLogin(
+                    URI.create("http://" + host + ":" + port), authorization, StrictTls.context("", "", ""));
         }
         PlainObject published = kubernetes.get("Secret", owner.namespace(), service + "-certs");
         if (!owner.text("/spec/http/tls/secretName").isEmpty()) {

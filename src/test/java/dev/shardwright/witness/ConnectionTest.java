@@ -89,7 +89,8 @@ class ConnectionTest {
     @Test
     void showsClientCertificateOnlyIfItHasOne() throws IOException {
         String chain = leaf.pem() + intermediate.pem();
-        ClientLogin with = new ClientLogin(URI.create("https://" + HOST), "", StrictTls.context(root.pem(), chain, leaf.key()));
+        ClientLogin with =
+                new ClientLogin(URI.create("https://" + HOST), "", StrictTls.context(root.pem(), chain, leaf.key()));
 
         assertThat(status(chain, with, true)).isEqualTo(200);
         assertThatThrownBy(() -> status(chain, login(HOST, root.pem()), true)).isInstanceOf(Objection.class);

@@ -32,7 +32,8 @@ final class Service {
 
     /** The Service of a cluster, for the user elastic. */
     static Service of(Kubernetes kubernetes, PlainObject cluster) {
-        return of(kubernetes, ClientLogin.ofElastic(kubernetes, cluster), cluster.namespace(), cluster.name() + "-http");
+        return of(
+                kubernetes, ClientLogin.ofElastic(kubernetes, cluster), cluster.namespace(), cluster.name() + "-http");
     }
 
     /** The Service in the Secret of an ElasticUser, for its login. */

@@ -102,9 +102,10 @@ final class PoolObjects {
                         .flatMap(set -> set.getSpec().getTemplate().getSpec().getVolumes().stream())
                         .anyMatch(volume -> volume.getConfigMap() != null
                                 && name.equals(volume.getConfigMap().getName()));
-        return target.pool()
-                .filter(pool -> missing)
-                .map(pool -> DesiredObject.of(ConfigMap.class, ConfigMaps.files(cluster, pool, name)));
+        if (!missing) {
+            return Optional.empty();
+        }
+        return target.pool().map(pool -> DesiredObject.of(ConfigMap.class, ConfigMaps.files(cluster, pool, name)));
     }
 
     /** StatefulSets of an earlier operator version, changed so that new pods cannot form a second cluster. */

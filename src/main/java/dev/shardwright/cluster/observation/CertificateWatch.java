@@ -98,11 +98,15 @@ public final class CertificateWatch {
         Map<String, Answer> after = new HashMap<>();
         for (RunningNode node : running) {
             Optional<Answer> last = Optional.ofNullable(before.get(node.uid()));
-            node.endpoint()
-                    .flatMap(endpoint -> request.apply(endpoint).asOptional())
-                    .map(certificates -> answer(last, certificates))
-                    .or(() -> last)
-                    .ifPresent(answer -> after.put(node.uid(), answer));
+            Optional<List<NodeCertificate>> certificates = Optional.empty();
+            if (node.endpoint().isPresent()) {
+                certificates = request.apply(node.endpoint().get()).asOptional();
+            }
+            if (certificates.isPresent()) {
+                after.put(node.uid(), answer(last, certificates.get()));
+            } else if (last.isPresent()) {
+                after.put(node.uid(), last.get());
+            }
         }
         return after;
     }

@@ -3,7 +3,6 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
-import java.util.Optional;
 
 /**
  * Whether a routing table is current enough to stop a node. A node that is slow to apply cluster states stays in the cluster
@@ -13,12 +12,7 @@ import java.util.Optional;
 final class CurrentStateRule {
     private CurrentStateRule() {}
 
-    /** The state of the node that was asked is current if it names that node as the master. */
-    static boolean isOfMaster(Optional<String> asked, ClusterView answer) {
-        return asked.isPresent() && asked.equals(answer.masterNodeName());
-    }
-
-    /** The state of any other node must have the numbers of the health, which always comes from the master. */
+    /** The state of a node that is not the master must have the numbers of the health, which always comes from the master. */
     static boolean agreesWith(ClusterHealth health, ClusterView view, ShardTable shards) {
         long initializing = count(shards, State.INITIALIZING);
         long unassigned = count(shards, State.UNASSIGNED);

@@ -17,8 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Reads the shards and settings of one cluster, from its elected master. The two large parts, the routing table and the
@@ -76,7 +74,7 @@ final class DetailsReader {
             ElasticsearchApi api, ClusterView view, ClusterHealth health, Instant asked) {
         Optional<StateApi> master = view.masterNodeName().flatMap(api::stateOf);
         if (master.isPresent() && allocation(master.get(), asked) instanceof Reply.Answer<Allocation>(var read)) {
-            boolean isCurrent = CurrentStateRule.isOfMaster(view.masterNodeName(), read.state.view);
+            boolean isCurrent = read.state.view.hasMaster(view.masterNodeName());
             return Reply.answer(isCurrent ? Optional.of(read) : Optional.empty());
         }
         return allocation(api, asked).then(read -> {
@@ -131,7 +129,7 @@ final class DetailsReader {
 
     private static Reply<Sizes> sizes(ElasticsearchApi api, ShardTable shards) {
         return api.disks().then(disks -> api.shardSizes()
-                .then(sizes -> Reply.answer(new Sizes(sized(shards, sizes), byName(disks, NodeDisk::node)))));
+                .then(sizes -> Reply.answer(new Sizes(sized(shards, sizes), ByName.of(disks, NodeDisk::node)))));
     }
 
     private static ShardTable sized(ShardTable shards, List<ShardCopy> answers) {
@@ -140,9 +138,5 @@ final class DetailsReader {
         return new ShardTable(shards.all().stream()
                 .map(copy -> copy.withBytes(sizes.getOrDefault(CopyLocation.of(copy), Optional.empty())))
                 .toList());
-    }
-
-    private static <T> Map<String, T> byName(List<T> values, Function<T, String> name) {
-        return values.stream().collect(Collectors.toUnmodifiableMap(name, value -> value, (one, other) -> other));
     }
 }

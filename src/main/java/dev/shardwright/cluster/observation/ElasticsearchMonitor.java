@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls Elasticsearch clusters, so that a reconcile never waits for one. One thread schedules all polls. Each poll runs
@@ -22,7 +23,7 @@ import org.jboss.logging.Logger;
  * Steps run on the same threads.
  */
 public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoCloseable {
-    private static final Logger LOG = Logger.getLogger(ElasticsearchMonitor.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchMonitor.class);
 
     private final InstantSource clock;
     private final Function<Target, ElasticsearchApi.Connection> factory;
@@ -133,7 +134,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         try {
             listener.accept(id);
         } catch (RuntimeException e) {
-            LOG.errorf(e, "a change of Elasticsearch cluster %s could not be processed", id);
+            LOG.error("a change of Elasticsearch cluster {} could not be processed", id, e);
         }
     }
 }

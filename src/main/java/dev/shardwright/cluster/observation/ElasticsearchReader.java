@@ -10,11 +10,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates facts from the answers of one cluster. Only one thread may use it at a time, but any may close it. */
 final class ElasticsearchReader {
-    private static final Logger LOG = Logger.getLogger(ElasticsearchReader.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchReader.class);
 
     private final String cluster;
     private final InstantSource clock;
@@ -40,7 +41,7 @@ final class ElasticsearchReader {
                     ? withFailure(before, failure.get().problem(), failure.get().message())
                     : new ElasticsearchFacts(readings.known(), Optional.empty(), before.stepFailure());
         } catch (RuntimeException | Error e) {
-            LOG.errorf(e, "internal error while reading from Elasticsearch cluster %s", cluster);
+            LOG.error("internal error while reading from Elasticsearch cluster {}", cluster, e);
             readings.invalidate();
             String what = e.getClass().getSimpleName();
             return withFailure(before, FailureKind.UNEXPECTED, "Internal error in the operator (" + what + ").");
@@ -52,7 +53,7 @@ final class ElasticsearchReader {
         try {
             return readings.healthChanged(connection(target));
         } catch (RuntimeException | Error e) {
-            LOG.errorf(e, "internal error while checking the health of Elasticsearch cluster %s", cluster);
+            LOG.error("internal error while checking the health of Elasticsearch cluster {}", cluster, e);
             return true;
         }
     }

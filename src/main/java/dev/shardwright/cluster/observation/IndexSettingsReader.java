@@ -29,7 +29,7 @@ final class IndexSettingsReader {
     Reply<Map<String, IndexInfo>> read(StateApi api, ShardTable shards, Instant now) {
         List<String> all = shards.indices();
         return api.indices(all).then(ordinary -> {
-            Map<String, IndexInfo> known = byName(ordinary);
+            Map<String, IndexInfo> known = new HashMap<>(ByName.of(ordinary, IndexInfo::name));
             List<String> others =
                     all.stream().filter(name -> !known.containsKey(name)).toList();
             return keep(api, others, now).then(done -> {
@@ -49,15 +49,9 @@ final class IndexSettingsReader {
             return Reply.answer(new Done());
         }
         return api.indicesWithMappings(missing).then(read -> {
-            Map<String, IndexInfo> found = byName(read);
+            Map<String, IndexInfo> found = ByName.of(read, IndexInfo::name);
             missing.forEach(name -> kept.put(name, new Kept(now, Optional.ofNullable(found.get(name)))));
             return Reply.answer(new Done());
         });
-    }
-
-    private static Map<String, IndexInfo> byName(List<IndexInfo> indices) {
-        Map<String, IndexInfo> byName = new HashMap<>();
-        indices.forEach(index -> byName.put(index.name(), index));
-        return byName;
     }
 }

@@ -186,15 +186,19 @@ public record NodeCondition(State state, String message) {
 
     /** Whether Elasticsearch ended soon after its last start, and now starts again. */
     private static boolean hasFailedToStart(Pod pod, ContainerStatus status) {
-        return Optional.ofNullable(status.getState().getRunning())
-                .filter(running -> Names.CONTAINER.equals(status.getName()) && !Boolean.TRUE.equals(status.getReady()))
-                .filter(running -> !wasReady(pod, running))
-                .flatMap(running -> Optional.ofNullable(status.getLastState()))
-                .map(ContainerState::getTerminated)
-                .filter(ended -> ExitCause.OUT_OF_MEMORY.equals(ended.getReason())
-                        || (ended.getExitCode() != null && !WITHOUT_ERROR.contains(ended.getExitCode())))
-                .filter(NodeCondition::endedSoon)
-                .isPresent();
+        ContainerStateRunning running = status.getState().getRunning();
+        if (running == null || !Names.CONTAINER.equals(status.getName()) || Boolean.TRUE.equals(status.getReady())) {
+            return false;
+        }
+        if (wasReady(pod, running)
+                || status.getLastState() == null
+                || status.getLastState().getTerminated() == null) {
+            return false;
+        }
+        ContainerStateTerminated ended = status.getLastState().getTerminated();
+        boolean failed = ExitCause.OUT_OF_MEMORY.equals(ended.getReason())
+                || (ended.getExitCode() != null && !WITHOUT_ERROR.contains(ended.getExitCode()));
+        return failed && endedSoon(ended);
     }
 
     /** Whether all containers were ready since this one was started. Then its start has not failed. */

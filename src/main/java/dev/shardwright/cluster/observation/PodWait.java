@@ -54,8 +54,9 @@ public record PodWait(Cause cause, String message, Instant until) {
             return Optional.empty();
         }
         // The scheduler sets its condition only after it has waited ten minutes for a volume.
-        Instant until = Stream.of("PodScheduled", "ContainersReady")
-                .filter(condition -> state != NodeCondition.State.Scheduling)
+        List<String> conditions =
+                state == NodeCondition.State.Scheduling ? List.of() : List.of("PodScheduled", "ContainersReady");
+        Instant until = conditions.stream()
                 .flatMap(condition -> NodeCondition.changed(condition, pod).stream())
                 .max(Comparator.naturalOrder())
                 .orElseGet(() -> Timestamps.created(pod))

@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the requested steps for one cluster. */
 final class StepRunner {
-    private static final Logger LOG = Logger.getLogger(StepRunner.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
 
     /** Only a user ends a refusal, and each attempt is a task of the elected master. */
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
@@ -65,9 +66,9 @@ final class StepRunner {
         Optional<StepFailure> failure = send(step, api);
         if (failure.isEmpty()) {
             failing.remove(step.getClass());
-            LOG.infof("%s: %s", cluster, named(step));
+            LOG.info("{}: {}", cluster, named(step));
         } else if (failing.put(step.getClass(), failure.get()) == null) {
-            LOG.infof("%s: %s", cluster, failure.get().message());
+            LOG.info("{}: {}", cluster, failure.get().message());
         }
         return failure;
     }
@@ -81,7 +82,7 @@ final class StepRunner {
                 case Answer<Outcome<Done>> accepted -> Optional.empty();
             };
         } catch (RuntimeException | Error e) {
-            LOG.errorf(e, "internal error while changing Elasticsearch cluster %s", cluster);
+            LOG.error("internal error while changing Elasticsearch cluster {}", cluster, e);
             return failed(
                     step, "internal error in the operator (" + e.getClass().getSimpleName() + ").", Optional.empty());
         }

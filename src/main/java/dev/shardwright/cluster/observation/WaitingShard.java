@@ -67,23 +67,23 @@ final class WaitingShard {
                 copy -> Optional.ofNullable(details.indices().get(copy.index()))
                         .filter(index -> index.replicas() >= dataNodes)
                         .isPresent());
-        return unassigned.stream()
-                .filter(ShardCopy::primary)
-                .findFirst()
-                .or(() -> leaving.stream().findFirst().filter(first -> leaving.stream()
-                        .noneMatch(ShardCopy::isMoving)))
-                .or(() -> unassigned.stream()
-                        .filter(copy -> dataNodes > 1)
-                        .min(failedFirst.thenComparing(placeableFirst)))
-                .map(copy -> new ShardCopy(
-                        copy.index(),
-                        copy.shard(),
-                        copy.primary(),
-                        copy.state(),
-                        copy.node(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        copy.history()));
+        Optional<ShardCopy> chosen =
+                unassigned.stream().filter(ShardCopy::primary).findFirst();
+        if (chosen.isEmpty() && leaving.stream().noneMatch(ShardCopy::isMoving)) {
+            chosen = leaving.stream().findFirst();
+        }
+        if (chosen.isEmpty() && dataNodes > 1) {
+            chosen = unassigned.stream().min(failedFirst.thenComparing(placeableFirst));
+        }
+        return chosen.map(copy -> new ShardCopy(
+                copy.index(),
+                copy.shard(),
+                copy.primary(),
+                copy.state(),
+                copy.node(),
+                Optional.empty(),
+                Optional.empty(),
+                copy.history()));
     }
 
     private static boolean hasFailed(ShardCopy copy) {

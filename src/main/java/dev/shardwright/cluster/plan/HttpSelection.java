@@ -32,13 +32,13 @@ public record HttpSelection(boolean allNodes, List<Pod> label, List<Pod> unlabel
                 .filter(selector -> selector.containsKey(Labels.SERVES_HTTP))
                 .isPresent();
         boolean hasAllNodes = service.isPresent() && !selectsByLabel;
+        List<Pod> unwanted = pods.stream()
+                .filter(pod -> hasLabel(pod) && !pools.contains(Labels.pool(pod)))
+                .toList();
         return new HttpSelection(
                 hasAllNodes && !canServe && pods.stream().anyMatch(HttpSelection::isReady),
                 wanted.stream().filter(pod -> !hasLabel(pod)).toList(),
-                pods.stream()
-                        .filter(pod -> hasLabel(pod) && !pools.contains(Labels.pool(pod)))
-                        .filter(pod -> canServe || !selectsByLabel)
-                        .toList());
+                canServe || !selectsByLabel ? unwanted : List.of());
     }
 
     private static boolean hasLabel(Pod pod) {

@@ -238,7 +238,7 @@ final class CertificateManager {
                                 newTransport,
                                 newHttpSecret,
                                 tls.secretName() != null,
-                                newClient.filter(c -> tls.asksClients())),
+                                tls.asksClients() ? newClient : Optional.empty()),
                 earlier.isPresent()
                         || authorities
                                 .filter(a -> a.phase() != Authorities.Phase.Stable)
@@ -256,11 +256,10 @@ final class CertificateManager {
     /** Trust between clusters is mutual, so only a cluster that trusts others needs it. Once it exists, it stays current. */
     private Optional<Secret> publishedAuthority(StoredCertificate certificate) {
         String name = Names.transportAuthority(cluster.getMetadata().getName());
-        return certificate
-                .trust()
-                .filter(own ->
-                        published || !cluster.getSpec().transport().trustedCAs().isEmpty())
-                .map(own -> SecretData.of(cluster, name, Map.of("ca.crt", own)));
+        if (!published && cluster.getSpec().transport().trustedCAs().isEmpty()) {
+            return Optional.empty();
+        }
+        return certificate.trust().map(own -> SecretData.of(cluster, name, Map.of("ca.crt", own)));
     }
 
     private RotationContext context(
@@ -284,13 +283,15 @@ final class CertificateManager {
     }
 
     private Optional<StoredCertificate> supplied() {
-        return Optional.ofNullable(tls.secretName()).filter(s -> tls.enabled()).flatMap(source -> {
-            HttpCertificateCopy own =
-                    HttpCertificateCopy.of(source, sources.secrets().apply(source), http, checks, now);
-            own.warning().ifPresent(warnings::add);
-            own.endsSoon(source, checks, now).ifPresent(warnings::add);
-            own.problem().ifPresent(problems::add);
-            return own.copy();
-        });
+        String source = tls.secretName();
+        if (source == null || !tls.enabled()) {
+            return Optional.empty();
+        }
+        HttpCertificateCopy own =
+                HttpCertificateCopy.of(source, sources.secrets().apply(source), http, checks, now);
+        own.warning().ifPresent(warnings::add);
+        own.endsSoon(source, checks, now).ifPresent(warnings::add);
+        own.problem().ifPresent(problems::add);
+        return own.copy();
     }
 }

@@ -27,7 +27,7 @@ record CertificateStatuses(Optional<RotationContext> rotation, CertificateChecks
         List<CertificateStatus> statuses =
                 new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport), progress()));
         http.ifPresent(c -> statuses.addAll(
-                of("http", c.own(), signers.filter(s -> !ownHttp).map(AuthorityPair::http), progress(c))));
+                of("http", c.own(), ownHttp ? Optional.empty() : signers.map(AuthorityPair::http), progress(c))));
         client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client), progress())));
         return List.copyOf(statuses);
     }

@@ -41,9 +41,11 @@ public final class KibanaLogins {
         Map<String, String> logins = new LinkedHashMap<>();
         for (String prefix : new String[] {"", PREVIOUS}) {
             Optional<String> password = SecretData.text(own, prefix + PASSWORD).filter(KibanaLogins::isValid);
-            SecretData.text(own, prefix + USERNAME)
-                    .filter(KibanaNames.users(kibana.getMetadata().getName())::contains)
-                    .ifPresent(user -> password.ifPresent(text -> logins.putIfAbsent(user, text)));
+            Optional<String> user = SecretData.text(own, prefix + USERNAME)
+                    .filter(KibanaNames.users(kibana.getMetadata().getName())::contains);
+            if (user.isPresent() && password.isPresent()) {
+                logins.putIfAbsent(user.get(), password.get());
+            }
         }
         return logins;
     }

@@ -53,8 +53,10 @@ final class OwnUsers {
         String secret = Names.elasticUser(name);
         String note =
                 "The password is in the Secret " + supplied + " (spec.auth.elasticUser). You can delete this Secret.";
+        if (secret.equals(supplied)) {
+            return Optional.empty();
+        }
         return existing.apply(secret)
-                .filter(stored -> !secret.equals(supplied))
                 .map(stored ->
                         basicAuth(secret, Map.of(USERNAME, Credentials.ELASTIC_USER, PASSWORD, "", "note", note)));
     }

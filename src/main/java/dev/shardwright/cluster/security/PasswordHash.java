@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.security;
 
 import dev.shardwright.certificates.Keys;
+import dev.shardwright.kubernetes.secrets.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -60,9 +61,10 @@ public final class PasswordHash {
     }
 
     private static String hash(String password, int cost) {
-        problem(password).ifPresent(problem -> {
-            throw new InvalidPasswordException(problem);
-        });
+        Optional<String> problem = problem(password);
+        if (problem.isPresent()) {
+            throw new InvalidPasswordException(problem.get());
+        }
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         byte[] salt = new byte[SALT_BYTES];
         Keys.RANDOM.nextBytes(salt);

@@ -28,13 +28,20 @@ public record RealmLogin(String secret, String name, Optional<String> password, 
 
     /** Why the realm leaves this login of another resource out; empty if it is valid. The text contains no secret. */
     public Optional<String> problem() {
-        return RealmNames.problem(name)
-                .map(problem -> "the user name " + problem)
-                .or(() -> Optional.of("the user name is reserved").filter(text -> RealmNames.isOwnUser(name)))
-                .or(() ->
-                        roles.stream().flatMap(role -> problemOf(role).stream()).findFirst())
-                .or(() -> password.flatMap(PasswordHash::problem))
-                .or(() -> password.flatMap(SecretText::problem));
+        Optional<String> ofName = RealmNames.problem(name);
+        if (ofName.isPresent()) {
+            return Optional.of("the user name " + ofName.get());
+        }
+        if (RealmNames.isOwnUser(name)) {
+            return Optional.of("the user name is reserved");
+        }
+        for (String role : roles) {
+            Optional<String> ofRole = problemOf(role);
+            if (ofRole.isPresent()) {
+                return ofRole;
+            }
+        }
+        return password.flatMap(PasswordHash::problem).or(() -> password.flatMap(SecretText::problem));
     }
 
     private static Optional<String> problemOf(String role) {

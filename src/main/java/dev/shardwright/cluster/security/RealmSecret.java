@@ -151,13 +151,15 @@ final class RealmSecret {
                 .filter(user ->
                         isOther(user) || kept.getOrDefault(user, List.of()).contains(role))
                 .collect(Collectors.joining(","))));
-        return stored.filter(secret -> !files.equals(before)).map(secret -> {
-            Secret realm = SecretData.of(cluster, secret.getMetadata().getName(), files);
-            // It no longer fits the files, so they are created again when the spec is applied.
-            Labels.annotation(secret, Labels.SOURCES)
-                    .ifPresent(sources -> realm.getMetadata().getAnnotations().put(Labels.SOURCES, sources));
-            return realm;
-        });
+        if (stored.isEmpty() || files.equals(before)) {
+            return Optional.empty();
+        }
+        Secret secret = stored.get();
+        Secret realm = SecretData.of(cluster, secret.getMetadata().getName(), files);
+        // It no longer fits the files, so they are created again when the spec is applied.
+        Labels.annotation(secret, Labels.SOURCES)
+                .ifPresent(sources -> realm.getMetadata().getAnnotations().put(Labels.SOURCES, sources));
+        return Optional.of(realm);
     }
 
     private static boolean isOther(String user) {

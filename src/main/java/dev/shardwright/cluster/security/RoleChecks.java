@@ -116,7 +116,8 @@ public record RoleChecks(List<Role> roles) {
         List<RealmLogin> logins = new ArrayList<>(List.of(RealmLogin.of(secret, USER, password, List.of(ROLE), true)));
         roles.stream()
                 .filter(role -> canBeMissing(role.name()))
-                .forEach(role -> logins.add(RealmLogin.of(secret, role.checkUser(), password, List.of(role.name()), true)));
+                .forEach(role ->
+                        logins.add(RealmLogin.of(secret, role.checkUser(), password, List.of(role.name()), true)));
         return logins;
     }
 

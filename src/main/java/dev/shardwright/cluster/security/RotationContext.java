@@ -115,7 +115,9 @@ record RotationContext(
         Set<String> serials = new HashSet<>();
         authorities.next().ifPresent(next -> {
             serials.add(serial(next.transport().certificatePem()));
-            next.client().filter(c -> asksClients).ifPresent(c -> serials.add(serial(c.certificatePem())));
+            if (asksClients) {
+                next.client().ifPresent(c -> serials.add(serial(c.certificatePem())));
+            }
         });
         // The serial number of a user's authority proves nothing: a node may have it in another file, and two
         // authorities can have the same. So the certificates are issued again when it is added to their Secrets.

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param hashed the users of which only a hash is known
  * @param assignments which Secret gives which role to which of these users
  */
-record SpecUsers(List<RealmLogin> logins, List<RealmUser> hashed, List<RoleDocument> roles, List<Assignment> assignments) {
+record SpecUsers(
+        List<RealmLogin> logins, List<RealmUser> hashed, List<RoleDocument> roles, List<Assignment> assignments) {
     private static final String RESERVED_PREFIX = "shardwright-";
 
     record Assignment(String role, String user, String secret) {}
@@ -72,7 +73,8 @@ record SpecUsers(List<RealmLogin> logins, List<RealmUser> hashed, List<RoleDocum
     }
 
     Set<String> names() {
-        return Stream.concat(logins.stream().map(RealmLogin::name), hashed.stream().map(RealmUser::name))
+        return Stream.concat(
+                        logins.stream().map(RealmLogin::name), hashed.stream().map(RealmUser::name))
                 .collect(Collectors.toSet());
     }
 

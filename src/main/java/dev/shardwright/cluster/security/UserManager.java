@@ -114,7 +114,8 @@ final class UserManager {
         }
     }
 
-    private Secret files(List<RealmLogin> ownLogins, SpecUsers spec, RoleChecks checks) throws InvalidCredentialsException {
+    private Secret files(List<RealmLogin> ownLogins, SpecUsers spec, RoleChecks checks)
+            throws InvalidCredentialsException {
         List<RealmLogin> logins = new ArrayList<>(ownLogins);
         logins.addAll(spec.logins());
         List<RoleDocument> roles = new ArrayList<>(RoleFile.definitions(additions.operatorRoles()));

@@ -107,8 +107,9 @@ public final class ProgressWatch {
                 .flatMap(pod -> Stream.of(
                         Optional.of(Timestamps.created(pod)),
                         NodeCondition.changed("PodScheduled", pod),
-                        NodeCondition.changed("Ready", pod)
-                                .filter(at -> NodeCondition.of(pod).state() == NodeCondition.State.Member)))
+                        NodeCondition.of(pod).state() == NodeCondition.State.Member
+                                ? NodeCondition.changed("Ready", pod)
+                                : Optional.<Instant>empty()))
                 .flatMap(Optional::stream)
                 .filter(at -> !at.isAfter(report.now()));
     }

@@ -157,8 +157,7 @@ final class StalledCondition {
                 .map(message -> new Problem(ConditionReason.WritesBlocked, message))
                 .or(() -> report.facts()
                         .flatMap(Known::details)
-                        .flatMap(details ->
-                                RefusedRestart.problem(report.plan().nodes(), details)))
+                        .flatMap(details -> RefusedRestart.problem(report.plan().nodes(), details)))
                 .or(() -> VolumeSizes.shrunk(
                         report.cluster(), report.seen(), report.plan().nodes()))
                 .or(() -> report.volumeAttributes().problem())
@@ -177,6 +176,7 @@ final class StalledCondition {
 
     /** What does not block the operator, but needs a user sooner or later. */
     private static Optional<Problem> advice(ReconcileResult report) {
+        boolean staysRed = ConditionReason.HealthRed.isOf(ReadyCondition.of(report)) && !Progress.isUnderWay(report);
         return Stream.of(
                         report.credentials().warnings().stream()
                                 .findFirst()
@@ -188,9 +188,9 @@ final class StalledCondition {
                                 .filter(AllocationExplanation::hasObstacle)
                                 .filter(explanation -> !explanation.isThrottled())
                                 .map(AllocationExplanation::text),
-                        Optional.of("primary shards are missing: see the condition Ready")
-                                .filter(text -> ConditionReason.HealthRed.isOf(ReadyCondition.of(report))
-                                        && !Progress.isUnderWay(report)),
+                        staysRed
+                                ? Optional.of("primary shards are missing: see the condition Ready")
+                                : Optional.<String>empty(),
                         report.difference().map(Problem::message))
                 .flatMap(Optional::stream)
                 .findFirst()

@@ -129,10 +129,10 @@ public final class StatusReport {
      * @param same whether an earlier condition is about the same check
      */
     private static Condition keptWhileReading(ReconcileResult report, Condition next, Predicate<Condition> same) {
-        return Conditions.find(report.cluster(), next.getType())
-                .filter(before -> report.seen().upgrade().isEmpty())
-                .filter(same)
-                .orElse(next);
+        if (report.seen().upgrade().isPresent()) {
+            return next;
+        }
+        return Conditions.find(report.cluster(), next.getType()).filter(same).orElse(next);
     }
 
     private static Optional<String> lowestVersion(Optional<ElasticsearchFacts.Known> facts) {

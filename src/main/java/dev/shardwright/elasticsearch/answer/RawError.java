@@ -68,6 +68,11 @@ public record RawError(
         return type.filter(wantedType::equals).isPresent();
     }
 
+    /** Whether a block of the cluster or of an index refuses the request. */
+    public boolean isBlock() {
+        return is(403, "cluster_block_exception");
+    }
+
     /** Whether the service does not offer this request. */
     public boolean isUnsupported() {
         return access.filter(AccessRefusal::unsupported).isPresent();

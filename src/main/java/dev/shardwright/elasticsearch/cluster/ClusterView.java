@@ -45,6 +45,11 @@ public record ClusterView(
                 WriteBlocks.NONE);
     }
 
+    /** Whether the view names this node as the master. If it comes from that node, it is then current. */
+    public boolean hasMaster(Optional<String> node) {
+        return node.isPresent() && node.equals(masterNodeName);
+    }
+
     /**
      * A node in the cluster.
      *

@@ -43,7 +43,7 @@ public interface ElasticsearchApi extends StateApi {
     private Optional<ClusterView> viewOfMaster(Optional<String> node) {
         return node.flatMap(this::stateOf)
                 .flatMap(state -> state.view().asOptional())
-                .filter(view -> view.masterNodeName().equals(node));
+                .filter(view -> view.hasMaster(node));
     }
 
     /** The version of each node. A node that did not answer is missing: its version is unknown. */

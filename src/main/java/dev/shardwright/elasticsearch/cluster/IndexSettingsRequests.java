@@ -29,7 +29,7 @@ final class IndexSettingsRequests {
         return Request.get(
                         settingsOf(OrdinaryIndices.PATTERNS), ByIndex.class, answer -> Optional.of(answer.readable()))
                 .as(Kind.TABLE)
-                .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(Optional.empty()) : Optional.empty());
+                .accepting(error -> error.isBlock() ? Optional.of(Optional.empty()) : Optional.empty());
     }
 
     /** If another index has got a block meanwhile, the settings of its group are not known from this request. */
@@ -39,7 +39,7 @@ final class IndexSettingsRequests {
                 .toList();
         return ExactNameClient.parts(names).stream()
                 .map(part -> Request.get(settingsOf(ExactNameClient.encoded(part)), ByIndex.class, ByIndex::readable)
-                        .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
+                        .accepting(error -> error.isBlock() ? Optional.of(List.of()) : Optional.empty()))
                 .toList();
     }
 

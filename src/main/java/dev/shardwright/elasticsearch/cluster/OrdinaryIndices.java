@@ -1,6 +1,5 @@
 package dev.shardwright.elasticsearch.cluster;
 
-import dev.shardwright.elasticsearch.answer.RawError;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -37,9 +36,5 @@ public final class OrdinaryIndices {
     /** A request for the metadata of indices by name leaves out those of a failure store. */
     public static boolean needWholeMetadata(List<String> indices) {
         return indices.stream().anyMatch(name -> name.contains(".fs-"));
-    }
-
-    public static boolean isBlock(RawError error) {
-        return error.is(403, "cluster_block_exception");
     }
 }

@@ -82,4 +82,9 @@ public record ShardCopy(
     public boolean isMoving() {
         return state == State.RELOCATING || state == State.INITIALIZING;
     }
+
+    /** Whether this copy has failed to start on a node. */
+    public boolean hasFailedOn(String nodeName) {
+        return history.failedOn().contains(nodeName);
+    }
 }

@@ -24,7 +24,7 @@ final class ShutdownRequests {
 
     /** Elasticsearch refuses this read like a change while the cluster is read-only. */
     private static Optional<Shutdowns> withoutRecords(RawError error) {
-        if (error.is(403, "cluster_block_exception")) {
+        if (error.isBlock()) {
             return Optional.of(new Shutdowns.Blocked());
         }
         return error.isNoSuchRequest() ? Optional.of(new Shutdowns.Unsupported()) : Optional.empty();

@@ -20,8 +20,6 @@ import java.util.TreeMap;
  * node would serialize for a list of all.
  */
 public record NamedDefinitions(ExactNameClient client) {
-    /** Servers accept lines of 4,096 characters, including the rest of the address. */
-    private static final int LONGEST_LIST = 3000;
 
     /** Those with these names, and perhaps others; empty if the server does not offer this kind. */
     public Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, List<String> names) {
@@ -30,7 +28,10 @@ public record NamedDefinitions(ExactNameClient client) {
             case Pipeline ->
                 read(
                         kind,
-                        "/_ingest/pipeline/" + (list.length() <= LONGEST_LIST ? list : encoded(NamePattern.of(names))),
+                        "/_ingest/pipeline/"
+                                + (list.length() <= ExactNameClient.ADDRESS_LIMIT
+                                        ? list
+                                        : encoded(NamePattern.of(names))),
                         "read_pipeline");
             case IndexTemplate -> templates(kind, "/_index_template/", names);
             case ComponentTemplate -> templates(kind, "/_component_template/", names);

@@ -24,7 +24,7 @@ public final class ExactNameClient {
     private static final Pattern ONE_NAME = Pattern.compile("(?!\\.{1,2}$)[^-_+<*,][^*,]*");
 
     /** Servers accept lines of 4,096 characters, including the rest of the address. */
-    private static final int ADDRESS_LIMIT = 3000;
+    public static final int ADDRESS_LIMIT = 3000;
 
     private final ClusterClient client;
 

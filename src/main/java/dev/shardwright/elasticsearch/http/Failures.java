@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.StrictJson;
 import dev.shardwright.elasticsearch.aws.AwsCredentialsSource;
 import dev.shardwright.kubernetes.ShortText;
 import java.io.EOFException;
@@ -53,7 +54,7 @@ final class Failures {
      * @param quotes whether the message has the reason that the server gives
      */
     static <T> Failure<T> ofStatus(String address, RawError error, boolean quotes) {
-        if (error.is(403, "cluster_block_exception")) {
+        if (error.isBlock()) {
             return blocked(address, error.reason());
         }
         int status = error.status();

@@ -3,7 +3,6 @@ package dev.shardwright.elasticsearch.index;
 import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Reply;
-import dev.shardwright.elasticsearch.cluster.OrdinaryIndices;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
@@ -30,7 +29,7 @@ record AliasReader(ExactNameClient client) {
         catalog.indices().forEach((name, index) -> index.aliasNames()
                 .forEach(alias -> all.add(AliasInfo.withUnknownWriteIndex(alias, name))));
         return client.ask(request(WITHOUT_DOTS)
-                        .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(List.of()) : Optional.empty()))
+                        .accepting(error -> error.isBlock() ? Optional.of(List.of()) : Optional.empty()))
                 .then(most -> byName(missingIn(most, all, catalog))
                         .then(others -> Reply.answer(merged(List.of(most, others, all)))));
     }

@@ -45,11 +45,11 @@ record Catalog(Map<String, Index> indices, List<DataStreamInfo> streams, List<Al
             }
             Fallible<IndexDetails> read = settings.orElse(Fallible.invalid("the server does not show them"))
                     .map(own -> index.details(name, own));
-            read.value()
-                    .ifPresentOrElse(
-                            readable::add,
-                            () -> unreadable.add(new IndexList.Unreadable(
-                                    name, index.isSystem(), index.aliasNames(), read.problem())));
+            if (read.value().isPresent()) {
+                readable.add(read.value().get());
+            } else {
+                unreadable.add(new IndexList.Unreadable(name, index.isSystem(), index.aliasNames(), read.problem()));
+            }
         });
         return new IndexList(readable, unreadable);
     }

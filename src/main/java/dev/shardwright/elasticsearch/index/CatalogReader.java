@@ -170,7 +170,7 @@ public record CatalogReader(ExactNameClient client, MetadataReads metadata) {
     /** One request for most indices. The others are named, and so are all of them if one has a metadata block. */
     private Reply<Outcome<IndexList>> withSettings(Catalog catalog) {
         Request<Map<String, OnlySettings>> ofOrdinary = settings(OrdinaryIndices.PATTERNS, most -> most)
-                .accepting(error -> OrdinaryIndices.isBlock(error) ? Optional.of(Map.of()) : Optional.empty());
+                .accepting(error -> error.isBlock() ? Optional.of(Map.of()) : Optional.empty());
         return Outcome.then(client.ask(ofOrdinary.refusable()), most -> {
             List<String> others = catalog.withoutSettings().stream()
                     .filter(name -> !most.containsKey(name))

@@ -66,7 +66,10 @@ public final class HttpProxies {
     public Optional<Proxy> to(Endpoint server, boolean tls) {
         String host = server.hostName().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]|[.]$", "");
         boolean isInside = server.address().isPresent() || !(host.contains(".") || host.contains(":"));
-        return (tls ? https : http).filter(proxy -> !isInside && !direct.matches(host, server.port()));
+        if (isInside || direct.matches(host, server.port())) {
+            return Optional.empty();
+        }
+        return tls ? https : http;
     }
 
     private static Stream<String> values(Map<String, String> environment, String variable) {

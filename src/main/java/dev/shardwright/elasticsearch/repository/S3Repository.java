@@ -83,8 +83,10 @@ final class S3Repository implements RepositoryType {
     @Override
     public Optional<ClientCredentials> credentials(SnapshotRepository repository) {
         S3Credentials credentials = repository.getSpec().s3().credentials();
+        if (credentials.type() != S3Credentials.Type.Static) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(credentials.secretName())
-                .filter(secret -> credentials.type() == S3Credentials.Type.Static)
                 .map(secret -> new ClientCredentials(
                         "s3.credentials.secretName",
                         secret,

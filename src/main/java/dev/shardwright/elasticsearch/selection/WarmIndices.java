@@ -31,7 +31,7 @@ public record WarmIndices(List<String> names, int selected) {
 
     /** Why the domain would refuse the snapshot; empty if it has no warm index, or no other index. */
     public Optional<String> snapshotProblem() {
-        return message().filter(warm -> selected > 1);
+        return selected > 1 ? message() : Optional.empty();
     }
 
     /** The indices and what to do; empty if there are none. */

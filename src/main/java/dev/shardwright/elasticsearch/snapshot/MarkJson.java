@@ -20,10 +20,11 @@ record MarkJson(List<Template> componentTemplates) {
     Map<String, String> marks() {
         Map<String, String> marks = new TreeMap<>();
         for (Template template : componentTemplates) {
-            template.componentTemplate
-                    .filter(content -> template.name.startsWith(PREFIX))
-                    .map(content -> content.path("_meta").path(KEY).textValue())
-                    .ifPresent(text -> marks.put(template.name.substring(PREFIX.length()), text));
+            Optional<String> text = template.componentTemplate.map(
+                    content -> content.path("_meta").path(KEY).textValue());
+            if (text.isPresent() && template.name.startsWith(PREFIX)) {
+                marks.put(template.name.substring(PREFIX.length()), text.get());
+            }
         }
         return marks;
     }

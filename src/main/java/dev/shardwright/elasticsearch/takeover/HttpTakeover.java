@@ -115,7 +115,7 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     private Reply<Boolean> hasDesiredNodes() {
         return client.ask(Request.get(DESIRED_NODES + "/_latest", JsonNode.class, answer -> answer.has("history_id"))
                 .accepting(error ->
-                        Optional.of(false).filter(no -> Set.of(400, 404, 405).contains(error.status()))));
+                        Set.of(400, 404, 405).contains(error.status()) ? Optional.of(false) : Optional.empty()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.elasticsearch.data.HttpData;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
@@ -29,11 +30,15 @@ public final class UpgradeFactsReader {
 
     public static Reply<UpgradeFacts> read(HttpData cluster) {
         return indices(cluster).then(indices -> named("disks and allocation settings", cluster.capacity())
-                .then(capacity -> named(
-                                "GET /_cluster/settings", cluster.client().ask(DynamicSettings.request()))
-                        .then(settings -> named("GET /_migration/deprecations", deprecations(cluster))
-                                .then(deprecations -> Reply.answer(
-                                        new UpgradeFacts(indices, capacity, deprecations, settings.keySet()))))));
+                .then(capacity -> readRest(cluster, indices, capacity)));
+    }
+
+    private static Reply<UpgradeFacts> readRest(
+            HttpData cluster, List<UpgradeFacts.Index> indices, ClusterCapacity capacity) {
+        return named("GET /_cluster/settings", cluster.client().ask(DynamicSettings.request()))
+                .then(settings -> named("GET /_migration/deprecations", deprecations(cluster))
+                        .then(deprecations ->
+                                Reply.answer(new UpgradeFacts(indices, capacity, deprecations, settings.keySet()))));
     }
 
     private static Reply<List<UpgradeFacts.Index>> indices(HttpData cluster) {

@@ -84,7 +84,8 @@ public record KibanaConditions(
         if (rollout.ready() >= replicas) {
             return of(ConditionType.Ready, "True", KibanaReason.Available, "open " + address);
         }
-        KibanaFinding why = Stream.of(rollout.problem(), noAnswer, findings.stream().findFirst())
+        KibanaFinding why = Stream.of(
+                        rollout.problem(), noAnswer, findings.stream().findFirst())
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElse(new KibanaFinding(
@@ -106,7 +107,8 @@ public record KibanaConditions(
         if (wait.isPresent() || isComplete || problem().isPresent()) {
             return wait;
         }
-        return Optional.of(new KibanaFinding(KibanaReason.Starting, "pods with the current configuration are being started"));
+        return Optional.of(
+                new KibanaFinding(KibanaReason.Starting, "pods with the current configuration are being started"));
     }
 
     private Optional<Instant> since() {

@@ -44,7 +44,8 @@ public record LoginRule(KibanaLogin current, Optional<KibanaLogin> previous) {
                 .filter(free -> !hasName(deployed, free))
                 .findFirst()
                 .orElseThrow();
-        return new LoginRule(new KibanaLogin(name, known.map(KibanaLogin::password).orElseGet(password)), deployed);
+        return new LoginRule(
+                new KibanaLogin(name, known.map(KibanaLogin::password).orElseGet(password)), deployed);
     }
 
     private static boolean hasName(Optional<KibanaLogin> login, String name) {

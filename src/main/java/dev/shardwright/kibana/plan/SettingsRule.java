@@ -58,7 +58,8 @@ public final class SettingsRule {
      * @param names their names with dots
      * @param version the version of Kibana; empty if it is not known yet
      */
-    public static Optional<KibanaFinding> problem(String field, Collection<String> names, Optional<ElasticVersion> version) {
+    public static Optional<KibanaFinding> problem(
+            String field, Collection<String> names, Optional<ElasticVersion> version) {
         return names.stream()
                 .sorted()
                 .flatMap(name -> why(name, version).stream())
@@ -111,7 +112,8 @@ public final class SettingsRule {
                 .toList();
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new KibanaFinding(KibanaReason.ConfigRefused, field + ": " + String.join(". ", problems)));
+                : Optional.of(
+                        new KibanaFinding(KibanaReason.ConfigRefused, field + ": " + String.join(". ", problems)));
     }
 
     /** The names of the settings in spec.config, also of those in the entries of lists. */

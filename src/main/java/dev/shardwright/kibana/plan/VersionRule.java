@@ -44,7 +44,7 @@ public record VersionRule(Optional<ElasticVersion> version, Optional<KibanaFindi
         return switch (cluster) {
             // Without an answer nothing starts, and nothing that runs changes its version.
             case Unknown(KibanaFinding why) ->
-                new VersionRule(running, Optional.of(why).filter(w -> running.isEmpty()));
+                new VersionRule(running, running.isEmpty() ? Optional.of(why) : Optional.empty());
             case Answers answers
             when answers.red() && running.isEmpty() ->
                 keep(

@@ -75,8 +75,10 @@ public record Rendering(String revision, Map<String, String> texts, PodTemplateS
 
     private static Optional<Rendering> read(String revision, Map<String, String> texts) {
         texts.keySet().removeIf(key -> isFile(key) && !key.startsWith(KibanaPod.key(revision, "")));
+        if (!texts.containsKey(KibanaPod.key(revision, KibanaPod.YML)) || !texts.containsKey(TRUST)) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(texts.get(TEMPLATE))
-                .filter(json -> texts.containsKey(KibanaPod.key(revision, KibanaPod.YML)) && texts.containsKey(TRUST))
                 .flatMap(Rendering::template)
                 .map(template -> new Rendering(revision, texts, template));
     }

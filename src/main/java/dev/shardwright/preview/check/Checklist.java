@@ -94,7 +94,10 @@ public enum Checklist {
         List<PreviewFinding> warnings = new ArrayList<>();
         for (Checklist item : values()) {
             if (item.check.isPresent()) {
-                item.check.get().apply(resource, all).forEach(text -> warnings.add(new PreviewFinding(item.name(), text)));
+                item.check
+                        .get()
+                        .apply(resource, all)
+                        .forEach(text -> warnings.add(new PreviewFinding(item.name(), text)));
             }
         }
         return warnings;

@@ -83,7 +83,9 @@ public final class Previewer {
                             "Duplicate",
                             "metadata.name: the files have this resource twice, and the later one would replace the"
                                     + " other. Remove one, or preview the files one by one"))
-                    : CrdCheck.of(manifest.json()).stream().map(PreviewFinding::of).toList();
+                    : CrdCheck.of(manifest.json()).stream()
+                            .map(PreviewFinding::of)
+                            .toList();
             if (problems.isEmpty()) {
                 problems = unreadable(manifest);
             }
@@ -105,7 +107,8 @@ public final class Previewer {
         HasMetadata resource =
                 new Resources(List.of(manifest), id -> true).get(manifest.id()).orElseThrow();
         return Unreadable.in(resource).stream()
-                .map(field -> new PreviewFinding("Unreadable", field + ": the operator cannot read this value: correct it"))
+                .map(field ->
+                        new PreviewFinding("Unreadable", field + ": the operator cannot read this value: correct it"))
                 .toList();
     }
 
@@ -165,7 +168,8 @@ public final class Previewer {
         }
         Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
         if (existing.isPresent() || advice.isPresent()) {
-            warnings.add(new PreviewFinding("ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
+            warnings.add(new PreviewFinding(
+                    "ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
         } else {
             unchecked.add(field + ": " + named + " is not in the files");
         }

@@ -39,7 +39,9 @@ final class References {
 
     /** Follows the schema, because free-form parts such as the body of a pipeline can have any field. */
     private void visit(String path, JsonNode value, JsonNode schema) {
-        value.valueStream().filter(item -> value.isArray()).forEach(item -> visit(path, item, schema.path("items")));
+        if (value.isArray()) {
+            value.forEach(item -> visit(path, item, schema.path("items")));
+        }
         value.forEachEntry((field, part) -> {
             JsonNode described = schema.path("properties").path(field);
             if (described.isMissingNode()) {

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Selects the indices of a snapshot and counts their documents, before the snapshot starts. */
@@ -92,9 +93,10 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
                     "spec.indices: these do not exist: " + String.join(", ", selection.missing())
                             + ". Create a new Snapshot without them, or with ignoreUnavailable: true");
         }
-        WarmIndices.in(selection.indices()).snapshotProblem().ifPresent(why -> {
-            throw new FailedException(SnapshotReason.WarmIndices, why);
-        });
+        Optional<String> warm = WarmIndices.in(selection.indices()).snapshotProblem();
+        if (warm.isPresent()) {
+            throw new FailedException(SnapshotReason.WarmIndices, warm.get());
+        }
         return selection;
     }
 

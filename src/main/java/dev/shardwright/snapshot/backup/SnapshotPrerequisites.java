@@ -8,6 +8,7 @@ import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.workflow.WaitingException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The conditions for the start of a snapshot. Each check throws a WaitingException if its condition is not met. */
 record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
@@ -44,20 +45,19 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
                     "SnapshotRepository " + repository.getMetadata().getName()
                             + " is read-only: use one that is not read-only");
         }
-        RepositoryReadiness.blocker(repository).ifPresent(why -> {
-            throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
-        });
+        Optional<String> blocker = RepositoryReadiness.blocker(repository);
+        if (blocker.isPresent()) {
+            throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
+        }
         return repository;
     }
 
     /** Checks that no node is being restarted or removed. */
     void checkNodes(Instant now) {
         Instant created = Timestamps.created(snapshot);
-        references
-                .changing(snapshot)
-                .filter(why -> now.isBefore(created.plus(MAX_WAIT)))
-                .ifPresent(why -> {
-                    throw new WaitingException(SnapshotReason.ClusterChanging, why);
-                });
+        Optional<String> changing = references.changing(snapshot);
+        if (changing.isPresent() && now.isBefore(created.plus(MAX_WAIT))) {
+            throw new WaitingException(SnapshotReason.ClusterChanging, changing.get());
+        }
     }
 }

@@ -69,7 +69,7 @@ final class SnapshotReport {
 
     /** The backup is as old as the snapshot, also if its resource is new. */
     private String endOf(SnapshotInfo info) {
-        return Timestamps.text(info.end().filter(end -> Origin.isCopy(resource)).orElse(now));
+        return Timestamps.text(Origin.isCopy(resource) ? info.end().orElse(now) : now);
     }
 
     /** The snapshot was not started, and its indices must be selected again. */

@@ -72,12 +72,13 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         references.cluster(run.resource()).requireSeen();
         try {
             if (status().startedAt() == null) {
-                new EarlierSnapshot(run, references, cluster, objects)
-                        .find()
-                        .ifPresentOrElse(
-                                info -> run.write(report().foundAgain(
-                                                info, counts(run.resource()).getName())),
-                                this::prepare);
+                Optional<SnapshotInfo> earlier = new EarlierSnapshot(run, references, cluster, objects).find();
+                if (earlier.isPresent()) {
+                    run.write(report().foundAgain(
+                                    earlier.get(), counts(run.resource()).getName()));
+                } else {
+                    prepare();
+                }
             }
             run.annotate(Origin.annotation(run.resource())); // if an earlier version of the operator has started it
             SnapshotInfo started = find().orElseGet(this::start);
@@ -221,13 +222,14 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             case Outcome.Refused<Optional<SnapshotInfo>>(var why) ->
                 throw new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
             case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> {
-                info.filter(i -> !SnapshotCounts.isTakenFor(run.resource(), i)).ifPresent(i -> {
+                if (info.isPresent() && !SnapshotCounts.isTakenFor(run.resource(), info.get())) {
                     throw new FailedException(
                             SnapshotReason.NameTaken,
-                            "the repository already has a snapshot " + i.name()
+                            "the repository already has a snapshot "
+                                    + info.get().name()
                                     + " that this resource did not take. The operator does not change it. Create a new"
                                     + " Snapshot");
-                });
+                }
                 yield info;
             }
         };

@@ -90,14 +90,16 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
                 + (read.isEmpty() && shown.hidesMissingLocation()
                         ? ". The directory has no snapshot, or does not exist"
                         : "");
+        String writesTo = wanted.isOfOthers()
+                ? Writer.registered(resource, found)
+                        .map(writer -> writer.location().text())
+                        .orElse(null)
+                : null;
         return next().uuid(found.uuid().orElse(null))
                 .verifiedAt(Timestamps.text(at))
                 .verifiedNodes(nodes)
                 .readSnapshot(read.orElse(null))
-                .writesTo(Writer.registered(resource, found)
-                        .filter(writer -> wanted.isOfOthers())
-                        .map(writer -> writer.location().text())
-                        .orElse(null))
+                .writesTo(writesTo)
                 .registered(wanted.digest())
                 .ownRegistrations(own.digests())
                 .conditions(
@@ -112,11 +114,15 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * or fewer nodes.
      */
     Optional<Duration> verifiedFor(Duration lasts) {
-        return written()
-                .filter(s -> wanted.digest().equals(s.registered()))
-                .filter(s -> RepositoryReadiness.isVerified(resource))
-                .filter(s -> s.verifiedNodes() != null && s.verifiedNodes() >= members)
-                .flatMap(s -> Timestamps.parse(s.verifiedAt()))
+        if (written().isEmpty() || !RepositoryReadiness.isVerified(resource)) {
+            return Optional.empty();
+        }
+        SnapshotRepositoryStatus status = written().get();
+        boolean coversAllNodes = status.verifiedNodes() != null && status.verifiedNodes() >= members;
+        if (!wanted.digest().equals(status.registered()) || !coversAllNodes) {
+            return Optional.empty();
+        }
+        return Timestamps.parse(status.verifiedAt())
                 .map(at -> Duration.between(now, at.plus(lasts)))
                 .filter(Duration::isPositive);
     }

@@ -158,8 +158,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                         "reading the registration of the repository from the cluster"));
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
-            found.filter(f -> wanted.isOfOthers())
-                    .ifPresent(new RepositoryPrerequisites(run.resource(), references)::checkExisting);
+            if (wanted.isOfOthers() && found.isPresent()) {
+                new RepositoryPrerequisites(run.resource(), references).checkExisting(found.get());
+            }
             return false;
         }
         if (found.filter(wanted::writesThereToo).isEmpty()) {
@@ -197,10 +198,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                 SnapshotReason.CheckingLocation,
                                 "checking which cluster has written to this storage location"));
         List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
-        RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get()).ifPresent(message -> {
+        Optional<String> conflict = RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get());
+        if (conflict.isPresent()) {
             retry = VERIFICATION_PERIOD;
-            throw new FailedException(SnapshotReason.SecondWriter, message);
-        });
+            throw new FailedException(SnapshotReason.SecondWriter, conflict.get());
+        }
     }
 
     /** Sends a registration. The status contains it before, so that it is known later who has made it. */
@@ -331,20 +333,18 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                             + RepositoryReport.cluster(run.resource()) + ": " + nodes)
                                     .orElse(""));
         }
-        Optional<String> restart = references
-                .changing(run.resource())
-                .filter(nodes -> diagnosis.mayComeFromOldCredentials())
-                .map(nodes ->
-                        "nodes load the credentials of a repository when they restart, and some have not restarted yet."
-                                + " See ElasticCluster " + RepositoryReport.cluster(run.resource()) + ": " + nodes);
-        if (restart.isPresent() && diagnosis.reason() == SnapshotReason.UnknownClient) {
-            return new WaitingException(SnapshotReason.ClusterChanging, restart.get());
+        Optional<String> changing = references.changing(run.resource());
+        if (changing.isEmpty() || !diagnosis.mayComeFromOldCredentials()) {
+            return new FailedException(diagnosis.reason(), diagnosis.message());
+        }
+        String restart =
+                "nodes load the credentials of a repository when they restart, and some have not restarted yet."
+                        + " See ElasticCluster " + RepositoryReport.cluster(run.resource()) + ": " + changing.get();
+        if (diagnosis.reason() == SnapshotReason.UnknownClient) {
+            return new WaitingException(SnapshotReason.ClusterChanging, restart);
         }
         return new FailedException(
-                diagnosis.reason(),
-                diagnosis.message()
-                        + restart.map(why -> ". If you have just corrected them: " + why)
-                                .orElse(""));
+                diagnosis.reason(), diagnosis.message() + ". If you have just corrected them: " + restart);
     }
 
     private Optional<String> clusterUuid() {

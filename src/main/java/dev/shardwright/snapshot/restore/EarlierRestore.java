@@ -68,6 +68,6 @@ final class EarlierRestore {
                         .observedGeneration(restore.getMetadata().getGeneration())
                         .conditions(conditions)
                         .build(),
-                Optional.of(mark).filter(wanted -> status.startedAt() != null && RestoreMark.isNeeded(restore)));
+                status.startedAt() != null && RestoreMark.isNeeded(restore) ? Optional.of(mark) : Optional.empty());
     }
 }

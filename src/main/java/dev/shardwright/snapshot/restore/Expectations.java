@@ -26,7 +26,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
                             + " them, spec.compareWith to a cluster that has them, or spec.verification to None"));
             return;
         }
-        Counts known = counts.filter(c -> spec.compareWith() == null).orElse(new Counts("", List.of(), Map.of()));
+        Counts known = spec.compareWith() == null ? counts.orElseThrow() : new Counts("", List.of(), Map.of());
         Map<String, String> exceptions = Comparison.exceptions(chosen.targets().keySet(), missing, known);
         chosen.coverage().excused().forEach(exceptions::putIfAbsent);
         if (!exceptions.isEmpty() && exceptions.size() == chosen.targets().size()) {

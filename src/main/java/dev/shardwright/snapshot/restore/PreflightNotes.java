@@ -119,7 +119,10 @@ record PreflightNotes(
     /** It is not known which indices need a plugin. */
     private Optional<String> plugins() {
         Set<String> absent = new TreeSet<>(counts.map(Counts::plugins).orElse(List.of()));
-        facts.features().ifPresentOrElse(features -> absent.removeAll(features.plugins()), absent::clear);
+        if (facts.features().isEmpty()) {
+            return Optional.empty();
+        }
+        absent.removeAll(facts.features().get().plugins());
         absent.removeIf(plugin -> !plugin.startsWith("analysis-") && !plugin.startsWith("mapper-"));
         return absent.isEmpty()
                 ? Optional.empty()

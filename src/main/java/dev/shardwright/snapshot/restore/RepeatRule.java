@@ -75,9 +75,12 @@ record RepeatRule(
                             + " The cluster does not show that, for example because its volumes are new. Nothing was restored"
                             + AGAIN));
         }
-        return restoredBefore
-                .filter(index -> marks.values().stream().map(RestoreMark::read).noneMatch(this::isOfSnapshot))
-                .map(index -> new Refusal("index " + index + " was already restored from snapshot " + snapshot
+        if (restoredBefore.isEmpty()
+                || marks.values().stream().map(RestoreMark::read).anyMatch(this::isOfSnapshot)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Refusal("index " + restoredBefore.get() + " was already restored from snapshot " + snapshot
                         + ", and the cluster does not show by which Restore. It may have been this one, so nothing was"
                         + " restored. To lose the changes since then, close the indices, then delete this Restore and create"
                         + " it again"));

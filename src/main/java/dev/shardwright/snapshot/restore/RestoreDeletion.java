@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -58,9 +59,10 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
             return;
         }
         TargetCluster cluster = clusters.at(() -> references.cluster(restore, record.place()), run::check);
-        record.undo().apply(cluster).ifPresent(why -> {
-            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
-        });
+        Optional<ErrorResponse> refusal = record.undo().apply(cluster);
+        if (refusal.isPresent()) {
+            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(refusal.get()));
+        }
     }
 
     @Override

@@ -36,9 +36,10 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 Optional.ofNullable(restore.getSpec().snapshot())
                         .orElseGet(() -> snapshot.orElseThrow().getStatus().snapshot()));
         references.cluster(restore, place).require();
-        RepositoryReadiness.blocker(repository).ifPresent(why -> {
-            throw new WaitingException(SnapshotReason.RepositoryNotReady, why);
-        });
+        Optional<String> blocker = RepositoryReadiness.blocker(repository);
+        if (blocker.isPresent()) {
+            throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
+        }
         return place;
     }
 

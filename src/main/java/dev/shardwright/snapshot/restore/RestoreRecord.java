@@ -151,7 +151,8 @@ record RestoreRecord(
      * @param snapshot the name of the snapshot in the repository
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record SnapshotLocation(ClusterRef clusterRef, External external, String repository, String snapshot) implements HasCluster {
+    record SnapshotLocation(ClusterRef clusterRef, External external, String repository, String snapshot)
+            implements HasCluster {
         static SnapshotLocation of(SnapshotRepositorySpec spec, String repository, String snapshot) {
             return new SnapshotLocation(spec.clusterRef(), spec.external(), repository, snapshot);
         }

@@ -216,24 +216,30 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
                 IndexList.of(
                         api, name -> possible.contains(name) || record.targets().containsValue(name)),
                 all -> {
-                    all.stream()
-                            .filter(index -> possible.contains(index.name()) && !index.open())
-                            .findFirst()
-                            .ifPresent(index -> {
-                                throw new FailedException(
-                                        SnapshotReason.IndexConflict,
-                                        "index " + index.name()
-                                                + " was closed or created since the check, and would be overwritten if it"
-                                                + " belongs to a data stream in the snapshot: nothing was restored. Open it, and create a new"
-                                                + " Restore");
-                            });
-                    all.stream().filter(this::isForeign).findFirst().ifPresent(index -> {
-                        throw new WaitingException(
-                                ConnectionReason.Refused,
-                                "another client has created index " + index.name() + " since the check");
-                    });
+                    requireNoNewIndex(all, possible);
                     return send(api);
                 });
+    }
+
+    /** Another client may have closed or created an index since the check. */
+    private void requireNoNewIndex(List<IndexDetails> all, Set<String> possible) {
+        for (IndexDetails index : all) {
+            if (possible.contains(index.name()) && !index.open()) {
+                throw new FailedException(
+                        SnapshotReason.IndexConflict,
+                        "index " + index.name()
+                                + " was closed or created since the check, and would be overwritten if it"
+                                + " belongs to a data stream in the snapshot: nothing was restored. Open it, and create a new"
+                                + " Restore");
+            }
+        }
+        for (IndexDetails index : all) {
+            if (isForeign(index)) {
+                throw new WaitingException(
+                        ConnectionReason.Refused,
+                        "another client has created index " + index.name() + " since the check");
+            }
+        }
     }
 
     private Reply<Outcome<Done>> send(DataApi api) {

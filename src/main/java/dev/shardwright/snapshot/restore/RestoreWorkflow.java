@@ -13,6 +13,7 @@ import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Marks;
@@ -243,10 +244,12 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     /** Sets settings back, and opens indices that were closed but not overwritten. */
     private void undoChanges(RestoreRecord record) {
-        record.undo().apply(cluster(record.place())).ifPresent(why -> {
+        Optional<ErrorResponse> refusal = record.undo().apply(cluster(record.place()));
+        if (refusal.isPresent()) {
             throw new WaitingException(
-                    ConnectionReason.Refused, "the index settings could not be set back: " + ErrorText.of(why));
-        });
+                    ConnectionReason.Refused,
+                    "the index settings could not be set back: " + ErrorText.of(refusal.get()));
+        }
     }
 
     /**
@@ -255,10 +258,11 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      */
     private RestoreProgress progress(RestoreRecord record) {
         RestoreProgress progress = RestoreProgress.of(cluster(record.place()), record);
-        progress.failure().ifPresent(why -> {
+        Optional<String> failure = progress.failure();
+        if (failure.isPresent()) {
             throw new FailedException(
-                    SnapshotReason.RestoreFailed, "Elasticsearch could not restore " + ErrorText.steady(why));
-        });
+                    SnapshotReason.RestoreFailed, "Elasticsearch could not restore " + ErrorText.steady(failure.get()));
+        }
         return progress;
     }
 

@@ -6,8 +6,9 @@ import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.snapshot.repository.Registration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Plans the drills of a schedule. The previous drill is completed first, including the deletion of what it has created.
@@ -44,7 +45,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 next.times(),
                 late.<Change>map(l -> new Change.Delete(l.drill().restore(), l.why()))
                         .or(cluster::change)
-                        .or(() -> cleanup.filter(deletion -> !isRestoring(view)))
+                        .or(() -> isRestoring(view) ? Optional.empty() : cleanup)
                         .or(next::change)
                         .or(() -> deleteLeftOver(view))
                         .or(() -> isOpen ? Optional.empty() : deleteOldDrill(view)));
@@ -107,9 +108,12 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
 
     /** The temporary cluster of such a drill would run without an end, and have the name that the next drill needs. */
     private static Optional<Change> deleteLeftOver(ScheduleView view) {
-        Stream<HasMetadata> temporary =
-                Stream.concat(view.all().repositories().stream(), view.all().clusters().stream());
-        return Stream.<HasMetadata>concat(view.all().restores().stream(), temporary.filter(object -> view.mayDrill()))
+        List<HasMetadata> objects = new ArrayList<>(view.all().restores());
+        if (view.mayDrill()) {
+            objects.addAll(view.all().repositories());
+            objects.addAll(view.all().clusters());
+        }
+        return objects.stream()
                 .filter(object -> DrillRun.isLeftOver(view.schedule(), object) && !object.isMarkedForDeletion())
                 .findFirst()
                 .map(object ->

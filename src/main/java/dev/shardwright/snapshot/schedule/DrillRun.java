@@ -53,15 +53,17 @@ record DrillRun(Restore restore, Instant due) {
     /** The drill of a Restore; empty if this schedule has not created the Restore. */
     static Optional<DrillRun> of(SnapshotSchedule schedule, Restore restore) {
         String name = schedule.getMetadata().getName();
-        return Run.dueTime(name, restore.getMetadata())
-                .filter(due -> isCreatedBy(schedule, restore))
-                .filter(due -> restore.getMetadata().getName().equals(RunName.restore(name, due)))
-                .filter(due -> restore.getSpec().snapshotRef() != null)
-                .map(due -> new DrillRun(restore, due))
-                .filter(drill -> drill.prefix().isPresent()
-                        || Optional.ofNullable(restore.getSpec().clusterRef())
-                                .filter(c -> c.name().equals(RunName.temporary(name)))
-                                .isPresent());
+        Optional<Instant> due = Run.dueTime(name, restore.getMetadata());
+        if (due.isEmpty()
+                || !isCreatedBy(schedule, restore)
+                || !restore.getMetadata().getName().equals(RunName.restore(name, due.get()))
+                || restore.getSpec().snapshotRef() == null) {
+            return Optional.empty();
+        }
+        DrillRun drill = new DrillRun(restore, due.get());
+        ClusterRef cluster = restore.getSpec().clusterRef();
+        boolean usesTemporaryCluster = cluster != null && cluster.name().equals(RunName.temporary(name));
+        return drill.prefix().isPresent() || usesTemporaryCluster ? Optional.of(drill) : Optional.empty();
     }
 
     /**

@@ -32,8 +32,9 @@ record ParsedSchedule(
                 .map(drill -> Cron.read("spec.drill.schedule", drill.schedule(), spec.timeZone()));
         Optional<String> age = Optional.ofNullable(spec.retention()).map(Retention::maxAge);
         Optional<Duration> maxAge = age.flatMap(ParsedSchedule::age);
-        Optional<String> unclear = age.filter(a -> maxAge.isEmpty())
-                .map(a -> "spec.retention.maxAge: " + a + " is not valid: use a number with h, d or w, for example"
+        Optional<String> unclear = maxAge.isPresent()
+                ? Optional.empty()
+                : age.map(a -> "spec.retention.maxAge: " + a + " is not valid: use a number with h, d or w, for example"
                         + " 30d");
         return new ParsedSchedule(
                 runs.cron(),

@@ -33,8 +33,10 @@ final class RetentionRule {
 
     /** The rule of a schedule; empty if it keeps all snapshots, or if its retention is not valid. */
     static Optional<RetentionRule> of(ScheduleView view, ParsedSchedule understood, Instant now) {
+        if (!understood.isRetentionClear()) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(view.schedule().getSpec().retention())
-                .filter(r -> understood.isRetentionClear())
                 .map(r -> new RetentionRule(view, r, understood.maxAge(), now));
     }
 

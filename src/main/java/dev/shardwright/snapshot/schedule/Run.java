@@ -62,9 +62,10 @@ record Run(Snapshot snapshot, Instant due) {
     /** The time in the annotation of an object with the label of this schedule. */
     static Optional<Instant> dueTime(String schedule, ObjectMeta metadata) {
         Map<String, String> labels = Optional.ofNullable(metadata.getLabels()).orElse(Map.of());
-        return Optional.ofNullable(metadata.getAnnotations())
-                .filter(annotations -> schedule.equals(labels.get(Labels.SCHEDULE)))
-                .flatMap(annotations -> Timestamps.parse(annotations.get(Labels.SCHEDULED_AT)));
+        if (metadata.getAnnotations() == null || !schedule.equals(labels.get(Labels.SCHEDULE))) {
+            return Optional.empty();
+        }
+        return Timestamps.parse(metadata.getAnnotations().get(Labels.SCHEDULED_AT));
     }
 
     String name() {

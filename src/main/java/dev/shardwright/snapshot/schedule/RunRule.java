@@ -26,8 +26,10 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
                 .findFirst()
                 .map(before::handled)
                 .orElse(before);
-        return cron.filter(c -> !view.schedule().getSpec().suspend())
-                .flatMap(c -> times.due(c, now))
+        if (view.schedule().getSpec().suspend()) {
+            return new RunRule(times, Optional.empty());
+        }
+        return cron.flatMap(c -> times.due(c, now))
                 .map(due -> decide(view, times, due, now))
                 .orElse(new RunRule(times, Optional.empty()));
     }

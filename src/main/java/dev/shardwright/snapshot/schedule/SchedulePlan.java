@@ -48,7 +48,7 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         Optional<Change> deletion = RetentionRule.begun(view).or(() -> retention.flatMap(RetentionRule::next));
         boolean mayDelete = view.repositoryState().isReady();
 
-        List<Change> changes = Stream.of(run.change(), drill.change(), deletion.filter(d -> mayDelete))
+        List<Change> changes = Stream.of(run.change(), drill.change(), mayDelete ? deletion : Optional.<Change>empty())
                 .flatMap(Optional::stream)
                 .toList();
         List<Failure> failures = view.failures().stream()
@@ -65,8 +65,9 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         if (deletion.isPresent() && !mayDelete) {
             notes.add("retention waits for the repository and deletes nothing until then");
         }
-        Optional<Instant> nextRun =
-                runCron.filter(c -> !spec.suspend()).flatMap(c -> run.times().next(c, now));
+        Optional<Instant> nextRun = spec.suspend()
+                ? Optional.empty()
+                : runCron.flatMap(c -> run.times().next(c, now));
         Optional<Instant> nextDrill = drillCron.flatMap(c -> drill.times().next(c, now));
         Optional<Instant> drillEnds = TemporaryCluster.unprepared(view)
                 .map(TemporaryCluster.Unprepared::until)
@@ -79,12 +80,14 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                                 .flatMap(Optional::stream),
                         delayed.stream().map(Failure::until))
                 .min(Comparator.naturalOrder());
+        if (!isRecorded) {
+            return new SchedulePlan(Optional.empty(), status, Optional.of(now));
+        }
         return new SchedulePlan(
                 changes.stream()
-                        .filter(c -> isRecorded)
                         .filter(c -> delayed.stream().noneMatch(f -> f.change().equals(c.name())))
                         .findFirst(),
                 status,
-                isRecorded ? again : Optional.of(now));
+                again);
     }
 }

@@ -54,7 +54,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         return new TemporaryCluster(
                 repository.isPresent() || cluster.isPresent(),
                 // Without the permission, each attempt fails.
-                deletion(repository).or(() -> deletion(cluster)).filter(deletion -> view.mayDrill()));
+                view.mayDrill() ? deletion(repository).or(() -> deletion(cluster)) : Optional.empty());
     }
 
     private static Optional<Change> creation(ScheduleView view, DrillRun drill) {

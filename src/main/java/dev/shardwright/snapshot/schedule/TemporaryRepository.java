@@ -68,7 +68,9 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
                 .filter(r -> r.getSpec().azure() != null && r.getSpec().azure().credentialsSecretName() != null)
                 .flatMap(r -> client(r).stream())
                 .collect(Collectors.toCollection(HashSet::new));
-        client(model).filter(client -> model.getSpec().azure() != null).ifPresent(clients::remove);
+        if (model.getSpec().azure() != null) {
+            client(model).ifPresent(clients::remove);
+        }
         return clients;
     }
 
@@ -82,11 +84,12 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
         S3Credentials credentials = hasKeys
                 ? s3.credentials()
                 : pods.awsSource().flatMap(NodeIdentities::aws).orElse(null);
-        String region = Optional.ofNullable(s3.region())
-                .or(() -> pods.awsSource()
-                        .filter(source -> !hasKeys && s3.endpoint() == null)
-                        .map(source -> source.getSpec().s3().region()))
-                .orElse(null);
+        String region = s3.region();
+        if (region == null && !hasKeys && s3.endpoint() == null) {
+            region = pods.awsSource()
+                    .map(source -> source.getSpec().s3().region())
+                    .orElse(null);
+        }
         return new S3Location(
                 s3.bucket(), region, s3.endpoint(), s3.basePath(), s3.pathStyleAccess(), client, credentials);
     }

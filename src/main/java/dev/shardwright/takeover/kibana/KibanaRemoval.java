@@ -50,11 +50,13 @@ public final class KibanaRemoval {
                             + " replace it any more. This is missing: " + step.line()));
         }
         for (OldKibana old : left) {
-            InterferenceRule.tracker(old.definition())
-                    .filter(tool -> !gitOpsRemoved)
-                    .ifPresent(tool -> obstacles.add(tool + " has applied " + old + ". If it does so again, that takes"
-                            + " its Service back. Take it out of " + tool
-                            + ", without pruning, and add --gitops-removed."));
+            if (!gitOpsRemoved) {
+                InterferenceRule.tracker(old.definition())
+                        .ifPresent(
+                                tool -> obstacles.add(tool + " has applied " + old + ". If it does so again, that takes"
+                                        + " its Service back. Take it out of " + tool
+                                        + ", without pruning, and add --gitops-removed."));
+            }
             HelmReleases.of(old.definition()).ifPresent(release -> release(old, release, left));
             deleted.add(old.definition());
             dependents(old);

@@ -106,7 +106,7 @@ public final class KibanaStart {
     private void report(OldKibana old, KeptKeys keys, String secret, boolean isGiven, Findings findings) {
         String create =
                 "create Secret " + secret + " in its namespace with " + String.join(", ", KibanaNames.KEYS) + ".";
-        Optional<String> doubt = old.whyKeysAreUnknown().filter(any -> !isGiven);
+        Optional<String> doubt = isGiven ? Optional.empty() : old.whyKeysAreUnknown();
         Optional<String> own = KeptKeys.of(old).first();
         if (doubt.isPresent()) {
             String cause =

@@ -19,7 +19,7 @@ final class RollingPlan {
                 .filter(node -> state.isWanted(state.from(), node))
                 .findFirst();
         Optional<Step> held = leaving.flatMap(node -> StopRule.check(state, node));
-        Optional<Node> stopping = leaving.filter(node -> held.isEmpty());
+        Optional<Node> stopping = held.isEmpty() ? leaving : Optional.empty();
         return Leftovers.registrations(state, stopping)
                 .or(() -> AddressSteps.returnPods(state, stopping))
                 .or(() -> held)

@@ -13,6 +13,7 @@ import dev.shardwright.takeover.source.NodeSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks what Elasticsearch says about itself. */
 final class ClusterChecks {
@@ -149,12 +149,15 @@ final class ClusterChecks {
 
     private static void settings(
             SourceFacts facts, ClusterFacts cluster, ClusterInventory inventory, Findings findings) {
-        List<String> pinned = Stream.concat(
-                        Stream.of("the cluster settings").filter(any -> pins(cluster.settings())),
-                        inventory.indices().stream()
-                                .filter(index -> pins(index.allocation()))
-                                .map(IndexInfo::name))
-                .toList();
+        List<String> pinned = new ArrayList<>();
+        if (pins(cluster.settings())) {
+            pinned.add("the cluster settings");
+        }
+        for (IndexInfo index : inventory.indices()) {
+            if (pins(index.allocation())) {
+                pinned.add(index.name());
+            }
+        }
         if (!pinned.isEmpty()) {
             findings.obstacle("Allocation filters in " + ShortList.of(pinned)
                     + " need the names or addresses of nodes, and both change."

@@ -53,14 +53,15 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
 
         Draft draft = new Draft(resource, new LinkedHashMap<>());
         for (NodeSet set : facts.source().sets()) {
-            draft.poolOf(set, facts)
-                    .ifPresentOrElse(
-                            pool -> draft.pools()
-                                    .put(
-                                            given.isPresent() ? name(pool) : draft.fit((ObjectNode) pool, set, facts),
-                                            set),
-                            () -> findings.obstacle(
-                                    "spec.nodePools has no pool for " + set + ". Name it as --print-resource does."));
+            Optional<JsonNode> pool = draft.poolOf(set, facts);
+            if (pool.isEmpty()) {
+                findings.obstacle("spec.nodePools has no pool for " + set + ". Name it as --print-resource does.");
+            } else {
+                draft.pools()
+                        .put(
+                                given.isPresent() ? name(pool.get()) : draft.fit((ObjectNode) pool.get(), set, facts),
+                                set);
+            }
         }
         return Optional.of(draft);
     }

@@ -19,15 +19,19 @@ final class EckChecks {
     private EckChecks() {}
 
     static void check(SourceFacts facts, Findings findings) {
-        facts.namespace()
+        if (facts.source().kind() != SourceKind.ECK) {
+            return;
+        }
+        List<String> keys = facts.namespace()
                 .get(Kind.ECK, facts.source().name())
-                .filter(any -> facts.source().kind() == SourceKind.ECK)
                 .map(EckChecks::awaitedAnnotations)
-                .filter(keys -> !keys.isEmpty())
-                .ifPresent(keys -> findings.change("An old pod that starts again, as in a rollback, waits in its init"
-                        + " container for annotations that only ECK sets: " + String.join(", ", keys)
-                        + ". They have the values of these labels of its host. If it starts in the same place, run its"
-                        + " command:" + commands(facts, keys)));
+                .orElse(List.of());
+        if (!keys.isEmpty()) {
+            findings.change("An old pod that starts again, as in a rollback, waits in its init"
+                    + " container for annotations that only ECK sets: " + String.join(", ", keys)
+                    + ". They have the values of these labels of its host. If it starts in the same place, run its"
+                    + " command:" + commands(facts, keys));
+        }
     }
 
     private static String commands(SourceFacts facts, List<String> keys) {

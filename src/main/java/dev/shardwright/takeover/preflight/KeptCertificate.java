@@ -70,8 +70,7 @@ final class KeptCertificate {
     }
 
     private void continueTls() {
-        Optional<String> certificate =
-                security.httpCertificate().filter(any -> security.httpKey().isPresent());
+        Optional<String> certificate = security.httpKey().isPresent() ? security.httpCertificate() : Optional.empty();
         Optional<Secret> own = facts.usersSecret(spec.at("/http/tls/secretName").asText());
         if (own.isPresent()) {
             if (!Data.text(own.get(), "tls.crt").equals(certificate)) {

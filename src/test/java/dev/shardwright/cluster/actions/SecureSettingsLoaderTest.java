@@ -40,9 +40,9 @@ class SecureSettingsLoaderTest {
     private int run(Pod pod, List<String> command, byte[] input) {
         done.add("run in " + pod.getMetadata().getName() + ": " + command.get(0) + " "
                 + String.join(" ", command.subList(3, command.size())) + " < " + new String(input, UTF_8));
-        refusal.ifPresent(e -> {
-            throw e;
-        });
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
         return code;
     }
 

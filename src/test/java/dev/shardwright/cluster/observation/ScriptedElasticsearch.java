@@ -142,7 +142,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
 
     @Override
     public Optional<StateApi> stateOf(String nodeName) {
-        return master.or(() -> Optional.of(this)).filter(any -> hasMasterAddress);
+        return hasMasterAddress ? Optional.of(master.orElse(this)) : Optional.empty();
     }
 
     @Override

@@ -258,7 +258,7 @@ class CredentialsManagerTest {
                 NOW));
 
         assertThat(Optional.ofNullable(now.get(Names.probeUser("es"))))
-                .isEqualTo(Optional.of(before).filter(s -> kept));
+                .isEqualTo(kept ? Optional.of(before) : Optional.empty());
         assertThat(SecretData.text(Optional.of(now.get(Names.fileRealm("es"))), "users")
                         .orElseThrow())
                 .matches(text -> text.contains(Credentials.PROBE_USER) == kept);

@@ -29,7 +29,8 @@ class RealmAdditionsTest {
 
     @Test
     void onlyRandomPasswordsAreHashedFast() {
-        store.logins = List.of(login("a", "password-a", "reader"), RealmLogin.of("s", "b", "password-b", List.of(), false));
+        store.logins =
+                List.of(login("a", "password-a", "reader"), RealmLogin.of("s", "b", "password-b", List.of(), false));
         store.reconcile();
         assertThat(store.hash("a").orElseThrow()).startsWith("$2a$04$");
         assertThat(store.hash("b").orElseThrow()).startsWith("$2a$10$");

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** The file realm of a paused cluster loses what ElasticUsers have lost, and gains nothing. */
 class RevokedLoginsTest {
     private static final String REALM = "es-file-realm";
-    private static final RealmLogin KIBANA = RealmLogin.of("secret", "shardwright-kibana-logs", "password", List.of("a"), true);
+    private static final RealmLogin KIBANA =
+            RealmLogin.of("secret", "shardwright-kibana-logs", "password", List.of("a"), true);
 
     private final Store store = new Store();
 

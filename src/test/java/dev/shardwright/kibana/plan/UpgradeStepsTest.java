@@ -42,8 +42,8 @@ class UpgradeStepsTest {
             for (ElasticVersion to : ALL) {
                 ElasticVersion cluster = isPinned ? ALL.getLast() : to;
                 List<ElasticVersion> path = new ArrayList<>(List.of(from));
-                VersionRule last =
-                        follow(path, new Wanted(Optional.of(to).filter(v -> isPinned), false), cluster, hasDeployment);
+                VersionRule last = follow(
+                        path, new Wanted(isPinned ? Optional.of(to) : Optional.empty(), false), cluster, hasDeployment);
                 String what = from + " to " + to + " with " + cluster + ": " + path + " " + last;
 
                 for (int i = 1; i < path.size(); i++) {
@@ -58,7 +58,7 @@ class UpgradeStepsTest {
                 assertThat(path.getLast()).as(what).isEqualTo(isPossible ? to : from);
                 assertThat(last.finding().map(KibanaFinding::reason))
                         .as(what)
-                        .isEqualTo(Optional.of(KibanaReason.IncompatibleVersion).filter(reason -> !isPossible));
+                        .isEqualTo(isPossible ? Optional.empty() : Optional.of(KibanaReason.IncompatibleVersion));
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.shardwright.simulation.kubernetes.StorageClass;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Optional;
 
 /** Guarantee 12: when the operator reports that nothing is left to do, each volume has at least the size in the spec. */
 final class DoneMeansGrown implements Guarantee {
@@ -34,20 +35,20 @@ final class DoneMeansGrown implements Guarantee {
     private void check(World world, NodePool pool) {
         for (int i = 0; i < pool.replicas(); i++) {
             String claim = Names.claim(Names.node(SimResource.NAME, pool.name(), i));
-            world.store()
+            Optional<Quantity> tooSmall = world.store()
                     .get(PersistentVolumeClaim.class, claim)
                     .flatMap(StorageClass::capacity)
                     .filter(has -> StorageClass.bytes(has)
-                            < StorageClass.bytes(new Quantity(pool.storage().size())))
-                    .ifPresent(has -> {
-                        throw broken(
-                                "the status says done, and ",
-                                claim,
-                                " has ",
-                                has,
-                                " of ",
-                                pool.storage().size());
-                    });
+                            < StorageClass.bytes(new Quantity(pool.storage().size())));
+            if (tooSmall.isPresent()) {
+                throw broken(
+                        "the status says done, and ",
+                        claim,
+                        " has ",
+                        tooSmall.get(),
+                        " of ",
+                        pool.storage().size());
+            }
         }
     }
 }

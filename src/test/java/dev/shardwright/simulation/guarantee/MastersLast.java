@@ -37,9 +37,10 @@ final class MastersLast implements Guarantee {
                     .filter(n -> n.isMasterEligible() && !missing.concern(n, world))
                     .isPresent();
             if (master && world.isSpecSettled()) {
-                outdated(world).ifPresent(other -> {
-                    throw broken(node, " is restarted before ", other, ", which is not a master");
-                });
+                Optional<String> other = outdated(world);
+                if (other.isPresent()) {
+                    throw broken(node, " is restarted before ", other.get(), ", which is not a master");
+                }
             }
             boolean dedicated = world.member(node)
                     .filter(n -> n.isMasterEligible() && !n.holdsShards())

@@ -1,16 +1,22 @@
 package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.simulation.World;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
 
 /** Guarantee 12: Stalled is not True while the cluster only waits for something that ends by itself, such as a new host. */
 final class NoFalseAlarm implements Guarantee {
     @Override
     public void always(World world) {
         if (world.circumstances().endsByItself()) {
-            world.resource().condition("Stalled", "True").ifPresent(stalled -> {
+            Optional<Condition> stalled = world.resource().condition("Stalled", "True");
+            if (stalled.isPresent()) {
                 throw broken(
-                        "the wait ends by itself, but Stalled says ", stalled.getReason(), ": ", stalled.getMessage());
-            });
+                        "the wait ends by itself, but Stalled says ",
+                        stalled.get().getReason(),
+                        ": ",
+                        stalled.get().getMessage());
+            }
         }
     }
 }

@@ -48,6 +48,6 @@ record Prepare(String report, List<String> initialMasters) {
     static Optional<String> zone(String host, Optional<ConfigMap> zones, Volume volume, Duration waited) {
         Optional<String> listed = zones.map(ConfigMap::getData).map(data -> data.get(host));
         listed.ifPresent(volume::storeZone);
-        return listed.or(() -> volume.zone().filter(zone -> waited.compareTo(WAITS_FOR_ZONE) > 0));
+        return listed.isEmpty() && waited.compareTo(WAITS_FOR_ZONE) > 0 ? volume.zone() : listed;
     }
 }

@@ -126,9 +126,10 @@ public final class StorageClass {
 
     /** The only host that can use the volume of a claim. */
     public Optional<String> onlyHost(PersistentVolumeClaim claim) {
-        return Optional.ofNullable(places.get(claim.getMetadata().getUid()))
-                .filter(place -> reach == Reach.HOST)
-                .map(Topology::host);
+        if (reach != Reach.HOST) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(places.get(claim.getMetadata().getUid())).map(Topology::host);
     }
 
     /** The capacity of a claim; empty while it has no volume. */

@@ -122,7 +122,9 @@ class RestoreStateTest {
                     "featureStates: " + features,
                     isCounted ? "" : "compareWith: {clusterRef: {name: other}}");
             systemStream(world, stream);
-            world.counts = world.counts.filter(counts -> isCounted);
+            if (!isCounted) {
+                world.counts = Optional.empty();
+            }
             world.other.indices.putAll(world.cluster.stored);
             boolean isRequested = features.contains("fleet");
 

@@ -8,6 +8,7 @@ import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,8 @@ class RestoreStreamsTest {
         more.accept(world);
         world.countStored();
         world.other.indices.putAll(world.cluster.stored);
-        world.counts = world.counts.filter(c -> isCounted).map(c -> known == Known.Members ? c : c.withStreams(null));
+        world.counts =
+                isCounted ? world.counts.map(c -> known == Known.Members ? c : c.withStreams(null)) : Optional.empty();
         if (known == Known.Metadata) {
             world.stored().metadata.put(SnapshotMetadata.MEMBERS, "{\"events\":[\"" + SHRUNK + "\"]}");
         }

@@ -218,9 +218,10 @@ public enum BootstrapRule {
     }
 
     private static Optional<BootstrapDecision> offerStands(BootstrapView view) {
-        return view.offeredNames()
-                .filter(names -> somethingStarted(view))
-                .map(names -> BootstrapDecision.form(OfferStands, names));
+        if (!somethingStarted(view)) {
+            return Optional.empty();
+        }
+        return view.offeredNames().map(names -> BootstrapDecision.form(OfferStands, names));
     }
 
     private static Optional<BootstrapDecision> offerRepeated(BootstrapView view) {

@@ -85,14 +85,20 @@ public record BootstrapView(
                 seen.terminatingClaims().stream()
                         .map(c -> c.getMetadata().getName())
                         .toList(),
-                seen.configMap(Names.bootstrap(name))
-                        .filter(offer -> seen.statefulSets().stream().noneMatch(PoolStatefulSet::hasFormed))
-                        .map(ConfigMaps::initialMasterNodes)
-                        .filter(n -> !n.isEmpty()),
+                offeredNames(name, seen),
                 !seen.statefulSets().isEmpty() || !seen.pods().isEmpty(),
                 seen.elasticsearch().fresh(now, FRESH).filter(k -> k.clusterName()
                         .equals(cluster.clusterName())),
                 reports(seen));
+    }
+
+    private static Optional<List<String>> offeredNames(String cluster, Observation seen) {
+        if (seen.statefulSets().stream().anyMatch(PoolStatefulSet::hasFormed)) {
+            return Optional.empty();
+        }
+        return seen.configMap(Names.bootstrap(cluster))
+                .map(ConfigMaps::initialMasterNodes)
+                .filter(names -> !names.isEmpty());
     }
 
     /** The first master nodes in the status. Empty before there were any, and for an adopted cluster. */

@@ -98,7 +98,7 @@ public record NodeView(
 
     /** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */
     public Optional<Shutdowns.Entry> unreadyBecauseOf() {
-        return shutdown.filter(entry -> isListedButUnready() && !isProbedByCommand());
+        return isListedButUnready() && !isProbedByCommand() ? shutdown : Optional.empty();
     }
 
     /** Whether a shutdown registration of another client keeps the pod unready. */

@@ -43,15 +43,19 @@ public final class EvictionRule {
         long expected = s.nodes().stream()
                 .filter(n -> !n.is(Intent.Remove) || (n.pod().isPresent() && n.hasBeenMember()))
                 .count();
-        return Optional.of(facts.fresh(s.now(), BootstrapView.FRESH)
-                .map(ElasticsearchFacts.Known::health)
-                .filter(h -> h.status() == ClusterHealth.Status.GREEN
-                        || (h.status() == ClusterHealth.Status.YELLOW && expected == 1))
-                .filter(h -> h.numberOfNodes() >= expected)
-                .filter(h -> s.nodes().stream().noneMatch(EvictionRule::losesItsPod))
-                .filter(h -> DeletedVolumes.inUse(s.seen()).isEmpty())
-                .filter(h -> plans.stream().noneMatch(EvictionRule::isAboutToStop))
-                .isPresent());
+        Optional<ClusterHealth> health =
+                facts.fresh(s.now(), BootstrapView.FRESH).map(ElasticsearchFacts.Known::health);
+        if (health.isEmpty()) {
+            return Optional.of(false);
+        }
+        ClusterHealth.Status status = health.get().status();
+        boolean isHealthy =
+                status == ClusterHealth.Status.GREEN || (status == ClusterHealth.Status.YELLOW && expected == 1);
+        return Optional.of(isHealthy
+                && health.get().numberOfNodes() >= expected
+                && s.nodes().stream().noneMatch(EvictionRule::losesItsPod)
+                && DeletedVolumes.inUse(s.seen()).isEmpty()
+                && plans.stream().noneMatch(EvictionRule::isAboutToStop));
     }
 
     /**

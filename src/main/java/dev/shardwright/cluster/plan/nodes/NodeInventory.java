@@ -73,7 +73,8 @@ public final class NodeInventory {
      *
      * @param revisions the revision that the spec requires, by pool
      */
-    public static List<NodeView> of(ElasticCluster cluster, Observation seen, Map<String, String> revisions, Instant now) {
+    public static List<NodeView> of(
+            ElasticCluster cluster, Observation seen, Map<String, String> revisions, Instant now) {
         NodeInventory inventory = new NodeInventory(cluster, seen, revisions, now);
         List<NodeView> nodes = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
@@ -130,7 +131,7 @@ public final class NodeInventory {
                 pool,
                 ordinal,
                 intent,
-                restart.filter(r -> intent == Intent.Restart),
+                intent == Intent.Restart ? restart : Optional.empty(),
                 intent == Intent.Restart ? changes(spec.orElseThrow(), pod.orElseThrow()) : List.of(),
                 roles,
                 condition,
@@ -252,7 +253,7 @@ public final class NodeInventory {
             Optional<ElasticsearchFacts.Node> member) {
         Optional<Set<String>> names = members.map(Map::keySet);
         return switch (intent) {
-            case Restart -> StuckPods.check(pod.orElseThrow(), names, names.filter(m -> hasFreshFacts), now);
+            case Restart -> StuckPods.check(pod.orElseThrow(), names, hasFreshFacts ? names : Optional.empty(), now);
             // The node was never a member, according to its volume claim, its pod and Elasticsearch.
             case Remove -> claim.filter(VolumeClaims::isLabelled).isEmpty() && member.isEmpty() && neverRan(pod, claim);
             default -> true;

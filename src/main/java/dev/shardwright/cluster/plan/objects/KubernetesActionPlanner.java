@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 public final class KubernetesActionPlanner {
     private KubernetesActionPlanner() {}
 
-    public static List<KubernetesAction> plan(PlanContext s, List<NodePlan> nodes, List<VolumeReplacement> replacements) {
+    public static List<KubernetesAction> plan(
+            PlanContext s, List<NodePlan> nodes, List<VolumeReplacement> replacements) {
         ElasticCluster cluster = s.cluster();
         List<KubernetesAction> actions = new ArrayList<>();
         actions.addAll(withdrawOffer(cluster, s.seen(), s.bootstrap()));

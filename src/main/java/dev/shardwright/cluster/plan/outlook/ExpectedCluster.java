@@ -203,14 +203,14 @@ final class ExpectedCluster {
                 node.pool(),
                 node.ordinal(),
                 restarts ? Intent.Restart : Intent.Keep,
-                node.restart().filter(reason -> restarts),
+                restarts ? node.restart() : Optional.empty(),
                 node.changes(),
                 Set.copyOf(member.roles()),
                 new NodeCondition(State.Member, ""),
                 node.pod(),
                 node.claim(),
                 Optional.of(member),
-                node.shutdown().filter(entry -> node.isRegisteredByOthers()),
+                node.isRegisteredByOthers() ? node.shutdown() : Optional.empty(),
                 node.zone().or(() -> Optional.ofNullable(member.attributes().get(Awareness.ZONE))),
                 restarts && node.idle());
         nodes.put(node.name(), started);
@@ -259,10 +259,11 @@ final class ExpectedCluster {
     private String rarestValue(String attribute) {
         Map<String, Integer> staying = new TreeMap<>();
         for (NodeView node : nodes.values()) {
-            node.member()
-                    .filter(member -> node.holdsShards())
-                    .map(member -> member.attributes().get(attribute))
-                    .ifPresent(value -> staying.merge(value, node.is(Intent.Remove) ? 0 : 1, Integer::sum));
+            Optional<String> value =
+                    node.member().map(member -> member.attributes().get(attribute));
+            if (node.holdsShards() && value.isPresent()) {
+                staying.merge(value.get(), node.is(Intent.Remove) ? 0 : 1, Integer::sum);
+            }
         }
         return staying.entrySet().stream()
                 .min(Map.Entry.comparingByValue())

@@ -70,7 +70,7 @@ final class ExpectedShards {
         for (ShardCopy copy : table.all()) {
             IndexInfo index = first.indices().get(copy.index());
             boolean waits = copy.state() == ShardCopy.State.UNASSIGNED
-                    && !copy.history().failedOn().contains(node.name())
+                    && !copy.hasFailedOn(node.name())
                     && table.others(copy).anyMatch(ShardCopy::isActive);
             boolean expands = copy.isActive()
                     && index != null

@@ -42,8 +42,10 @@ public final class VolumeResize {
 
     /** A pod that was created after the change has already mounted the volume again: a new one would not help. */
     private static Optional<Instant> due(Pod pod, PersistentVolumeClaim claim) {
+        if (!NodeCondition.everRan(pod)) {
+            return Optional.empty();
+        }
         return waitsSince(claim)
-                .filter(since -> NodeCondition.everRan(pod))
                 .filter(since -> Timestamps.created(pod).isBefore(since))
                 .map(since -> since.plus(GRACE_PERIOD));
     }

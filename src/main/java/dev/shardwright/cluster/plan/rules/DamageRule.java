@@ -55,20 +55,20 @@ public final class DamageRule {
 
     private static boolean hasFailedInEarlierPod(ShardCopy copy, NodeView node) {
         Instant created = Timestamps.created(node.pod().orElseThrow());
-        return copy.history().failedOn().contains(node.name())
+        return copy.hasFailedOn(node.name())
                 && copy.history().failedAt().filter(created::isAfter).isPresent();
     }
 
     public static boolean keepsPrimaryFromStarting(NodeView node, PlanContext s) {
         return s.shards().missingFrom(node.name()).stream()
-                .anyMatch(copy -> copy.primary() && copy.history().failedOn().contains(node.name()));
+                .anyMatch(copy -> copy.primary() && copy.hasFailedOn(node.name()));
     }
 
     /** For a change that has stopped at a node with the new spec: what has happened there, and the way out. */
-    static Optional<String> ofCurrentSpec(PlanContext s) {
+    static Optional<String> describeFailureWithCurrentSpec(PlanContext s) {
         for (NodeView node : s.nodes()) {
             List<ShardCopy> failed = s.shards().missingFrom(node.name()).stream()
-                    .filter(copy -> copy.history().failedOn().contains(node.name()) && !isOfOutdatedNode(copy, s))
+                    .filter(copy -> copy.hasFailedOn(node.name()) && !isOfOutdatedNode(copy, s))
                     .toList();
             if (!failed.isEmpty() && !node.mayBeDrained()) {
                 return Optional.of(RemovalRules.describe(failed) + " has failed on " + node.name()

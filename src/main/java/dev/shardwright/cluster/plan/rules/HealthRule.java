@@ -110,7 +110,9 @@ final class HealthRule {
     }
 
     private static String harm(PlanContext s) {
-        return DamageRule.ofCurrentSpec(s).map(text -> ". " + text).orElse("");
+        return DamageRule.describeFailureWithCurrentSpec(s)
+                .map(text -> ". " + text)
+                .orElse("");
     }
 
     private static String explanation(PlanContext s) {

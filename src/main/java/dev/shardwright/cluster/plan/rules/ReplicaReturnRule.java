@@ -31,19 +31,35 @@ public final class ReplicaReturnRule {
     public static Optional<String> obstacle(NodeView node, Collection<NodeView> all, Details details) {
         ShardTable shards = details.table();
         boolean forAll = mayKeepOut(details.settings().allocation());
-        return shards.on(node.name()).stream()
-                .filter(copy -> forAll || mayKeepOut(settings(copy, details)))
-                .filter(copy -> shards.others(copy).anyMatch(ShardCopy::isActive))
-                .flatMap(copy -> disabled(copy, details)
-                        .or(() -> filter(copy, node, details).filter(why -> all.stream()
-                                .filter(other -> other.holdsShards() && !other.is(Intent.Remove))
-                                .filter(other -> shards.others(copy).noneMatch(c -> c.isOn(other.name())))
-                                .allMatch(other -> filter(copy, other, details).isPresent())))
-                        .map(why -> "after a restart, its copy of " + RemovalRules.describe(List.of(copy))
-                                + " would not be assigned again, because " + why + ". Remove this setting, or set"
-                                + " update.ignoreRules: [ClusterNotHealthy]")
-                        .stream())
-                .findFirst();
+        for (ShardCopy copy : shards.on(node.name())) {
+            if (!forAll && !mayKeepOut(settings(copy, details))) {
+                continue;
+            }
+            if (shards.others(copy).noneMatch(ShardCopy::isActive)) {
+                continue;
+            }
+            Optional<String> why = disabled(copy, details).or(() -> filterWithoutOtherPlace(copy, node, all, details));
+            if (why.isPresent()) {
+                return Optional.of("after a restart, its copy of " + RemovalRules.describe(List.of(copy))
+                        + " would not be assigned again, because " + why.get() + ". Remove this setting, or set"
+                        + " update.ignoreRules: [ClusterNotHealthy]");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The filter that keeps a copy off its node; empty if there is none, or if another node can take the copy. */
+    private static Optional<String> filterWithoutOtherPlace(
+            ShardCopy copy, NodeView node, Collection<NodeView> all, Details details) {
+        Optional<String> filter = filter(copy, node, details);
+        if (filter.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasOtherPlace = all.stream()
+                .filter(other -> other.holdsShards() && !other.is(Intent.Remove))
+                .filter(other -> details.table().others(copy).noneMatch(c -> c.isOn(other.name())))
+                .anyMatch(other -> filter(copy, other, details).isEmpty());
+        return hasOtherPlace ? Optional.empty() : filter;
     }
 
     /** Few indices have one of these settings, so most copies need no further check. */

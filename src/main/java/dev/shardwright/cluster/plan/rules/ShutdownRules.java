@@ -26,7 +26,8 @@ final class ShutdownRules {
                     + (node.isKeptUnreadyByOthers()
                             ? ""
                             : ", because "
-                                    + ShutdownRegistrations.describeForeign(node.shutdown().orElseThrow())));
+                                    + ShutdownRegistrations.describeForeign(
+                                            node.shutdown().orElseThrow())));
         }
         return Optional.of(notRegistered("restart", s));
     }

@@ -135,8 +135,7 @@ public final class TrialPlanner {
                 .isPresent();
         if (isRecorded && verdict.state() != State.Passed) {
             if (verdict.state() == State.Running || verdict.staysUseful()) {
-                needed = Optional.of(pod)
-                        .filter(kept -> now.isBefore(failure.get().time().plus(KEPT)));
+                needed = now.isBefore(failure.get().time().plus(KEPT)) ? Optional.of(pod) : Optional.empty();
             }
             return trial(failure.get(), Optional.of(new Step.Reconsider(record)));
         }

@@ -197,8 +197,10 @@ public enum SpecRule {
     private static List<Problem> roleRemoved(ElasticCluster cluster, Observation seen, Map<String, String> revisions) {
         List<Problem> problems = new ArrayList<>();
         for (NodePool pool : cluster.getSpec().nodePools()) {
+            if (seen.claims().stream().noneMatch(c -> isOf(c, pool.name()))) {
+                continue;
+            }
             seen.statefulSet(pool.name())
-                    .filter(set -> seen.claims().stream().anyMatch(c -> isOf(c, pool.name())))
                     .flatMap(set -> lost(set, pool, revisions.get(pool.name()), cluster, seen))
                     .ifPresent(lost -> problems.add(invalid("spec.nodePools[" + pool.name()
                             + "].roles: the nodes of this pool " + lost + ". Add a pool with the new roles, then"

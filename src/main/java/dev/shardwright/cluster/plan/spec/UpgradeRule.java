@@ -59,7 +59,8 @@ public final class UpgradeRule {
     }
 
     /** Why the upgrade in the spec does not start; empty if it may, or if there is none. */
-    public static Optional<Problem> hold(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap, Instant now) {
+    public static Optional<Problem> hold(
+            ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap, Instant now) {
         return bootstrap.isOver()
                 ? upgrade(cluster, seen).flatMap(upgrade -> hold(upgrade, cluster, seen, now))
                 : Optional.empty();

@@ -20,7 +20,8 @@ public final class DrainPlanner {
     private DrainPlanner() {}
 
     /** The steps for the filter, and those for the awareness that these drains need. */
-    public static List<ElasticsearchStep> steps(PlanContext s, List<NodePlan> plans, List<VolumeReplacement> replacements) {
+    public static List<ElasticsearchStep> steps(
+            PlanContext s, List<NodePlan> plans, List<VolumeReplacement> replacements) {
         if (s.facts().isEmpty()) {
             return List.of();
         }

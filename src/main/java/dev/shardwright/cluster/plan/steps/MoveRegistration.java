@@ -42,12 +42,15 @@ public record MoveRegistration(String node, Instant until) {
 
     /** The registration that a node needs because its pod is being deleted; empty if it needs none. */
     static Optional<MoveRegistration> neededBy(NodeView node, PlanContext s) {
-        return node.pod()
-                .filter(pod -> node.member().isPresent() && node.holdsShards())
-                .map(pod -> pod.getMetadata().getDeletionTimestamp())
-                .flatMap(Timestamps::parse)
-                .map(deleted -> new MoveRegistration(node.name(), deleted.plus(LONGEST)))
-                .filter(move -> move.isAwaited(s) && !s.cluster().getSpec().hibernate());
+        if (node.member().isEmpty()
+                || !node.holdsShards()
+                || s.cluster().getSpec().hibernate()) {
+            return Optional.empty();
+        }
+        Optional<Instant> deleted =
+                node.pod().flatMap(pod -> Timestamps.parse(pod.getMetadata().getDeletionTimestamp()));
+        return deleted.map(at -> new MoveRegistration(node.name(), at.plus(LONGEST)))
+                .filter(move -> move.isAwaited(s));
     }
 
     /** Registers the nodes that have no registration yet. */

@@ -21,14 +21,17 @@ public final class ShutdownPlanner {
 
     /** The registrations that the operator created. Call this only when the facts are known. */
     public static List<Shutdowns.Entry> ours(PlanContext s) {
-        return ShutdownRegistrations.all(s.details()).filter(ShutdownRegistrations::isOurs).toList();
+        return ShutdownRegistrations.all(s.details())
+                .filter(ShutdownRegistrations::isOurs)
+                .toList();
     }
 
     /** Registers the restarts that wait only for that. */
     public static List<ElasticsearchStep> restarts(PlanContext s, List<NodePlan> plans) {
         return unregistered(s, plans)
                 .filter(plan -> plan.blockedBy().equals(Optional.of(NodeRule.RestartNotRegistered)))
-                .<ElasticsearchStep>map(plan -> new ElasticsearchStep.RegisterRestart(id(plan), ShutdownRegistrations.RESTART))
+                .<ElasticsearchStep>map(
+                        plan -> new ElasticsearchStep.RegisterRestart(id(plan), ShutdownRegistrations.RESTART))
                 .toList();
     }
 
@@ -39,7 +42,8 @@ public final class ShutdownPlanner {
     public static List<ElasticsearchStep> removals(PlanContext s, List<NodePlan> plans) {
         return unregistered(s, plans)
                 .filter(plan -> plan.intent() == Remove && needsRemoval(plan, s))
-                .<ElasticsearchStep>map(plan -> new ElasticsearchStep.RegisterRemoval(id(plan), ShutdownRegistrations.REMOVAL))
+                .<ElasticsearchStep>map(
+                        plan -> new ElasticsearchStep.RegisterRemoval(id(plan), ShutdownRegistrations.REMOVAL))
                 .toList();
     }
 
@@ -71,7 +75,9 @@ public final class ShutdownPlanner {
             return List.of();
         }
         return ours(s).stream()
-                .filter(entry -> !(ShutdownRegistrations.isOurRemoval(entry) ? isRemoving(entry, s, plans) : isRestarting(entry, s, plans)))
+                .filter(entry -> !(ShutdownRegistrations.isOurRemoval(entry)
+                        ? isRemoving(entry, s, plans)
+                        : isRestarting(entry, s, plans)))
                 .<ElasticsearchStep>map(entry -> new ElasticsearchStep.ForgetShutdown(entry.nodeId()))
                 .toList();
     }

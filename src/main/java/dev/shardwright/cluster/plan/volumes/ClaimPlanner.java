@@ -157,8 +157,10 @@ public final class ClaimPlanner {
         Quantity now = VolumeClaims.requested(claim);
         boolean bound =
                 claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
+        if (!grow || !bound) {
+            return now;
+        }
         return pool(claim)
-                .filter(p -> grow && bound)
                 .map(p -> p.storage().size())
                 .filter(size -> Quantities.isMore(size, now.toString()) || takesBack(claim, size))
                 .map(Quantity::new)
