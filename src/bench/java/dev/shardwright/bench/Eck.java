@@ -8,10 +8,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 
 /** Elastic's operator, with the resources that its users write. */
 record Eck(OperatorProcess process, TestNamespace namespace, String version) implements Contender {
-    /**
-     * ECK's first init container copies the plugins with a tenth of a processor. The test image has plugins and the official
-     * one has none, so that container gets the resources of the node.
-     */
     private static final String MANIFEST = """
             apiVersion: elasticsearch.k8s.elastic.co/v1
             kind: Elasticsearch
@@ -25,9 +21,6 @@ record Eck(OperatorProcess process, TestNamespace namespace, String version) imp
                 podTemplate:
                   metadata: {annotations: {bench/stage: %4$s}}
                   spec:
-                    initContainers:
-                    - name: elastic-internal-init-filesystem
-                      resources: {requests: {cpu: 100m, memory: %5$s}, limits: {memory: %5$s}}
                     containers:
                     - name: elasticsearch
                       env: [{name: ES_JAVA_OPTS, value: -Xms%6$s -Xmx%6$s}%7$s]

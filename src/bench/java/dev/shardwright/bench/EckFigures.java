@@ -21,7 +21,7 @@ final class EckFigures {
     /**
      * What was measured of one operator in one pair.
      *
-     * @param writes the write requests of this operator; they may include those of other pairs
+     * @param writes the write requests of this operator, in and around the periods
      */
     record Run(Turn turn, Idle idle, Requests writes) {
         int writesIn(Period period) {

@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.TestNamespace;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +95,7 @@ final class EckSection implements Section {
                     Half second = half(eck, ours);
                     Requests ourWrites = installation.requests(began, Instant.now()).in(ofOurs.name()).writes();
                     ourRuns.add(new Run(first.turn(), second.otherIdle(), ourWrites));
-                    eckRuns.add(new Run(second.turn(), first.otherIdle(), eckWrites(installation, ofEck, began)));
+                    eckRuns.add(new Run(second.turn(), first.otherIdle(), eckWrites(installation, ofEck, second.turn())));
                 }
             }
         }
@@ -107,14 +108,16 @@ final class EckSection implements Section {
         }
     }
 
-    /** The benchmark has the same user. While a cluster is created, its only write is the patch of the resource. */
-    private static Requests eckWrites(Installation installation, TestNamespace namespace, Instant from) {
-        return installation
+    /** The benchmark has the same user, and the first write of a turn is its own. */
+    private static Requests eckWrites(Installation installation, TestNamespace namespace, Turn turn) {
+        Requests writes = installation
                 .audit()
-                .of(EckProcess.USER, from, Instant.now())
+                .of(EckProcess.USER, turn.creation().from(), turn.creation().to())
                 .in(namespace.name())
-                .writes()
-                .where(request ->
-                        !request.verb().equals("patch") || !request.resource().equals("elasticsearches"));
+                .writes();
+        return new Requests(writes.all().stream()
+                .sorted(Comparator.comparing(Requests.Request::at))
+                .skip(1)
+                .toList());
     }
 }
