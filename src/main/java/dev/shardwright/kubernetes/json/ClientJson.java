@@ -44,6 +44,7 @@ public final class ClientJson {
         mapper.configOverride(ObjectMeta.class)
                 .setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties("managedFields"));
         mapper.registerModule(new SimpleModule("shardwright").setDeserializerModifier(new Modifier()));
+        mapper.registerModule(DeferredProperties.module());
     }
 
     /** For a client that Quarkus does not create. */
