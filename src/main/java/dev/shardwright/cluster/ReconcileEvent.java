@@ -5,26 +5,22 @@ import java.util.function.Supplier;
 import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 
 /** A reconcile of a cluster, as an event for the JDK Flight Recorder. It costs nothing without a recording. */
-@Name("dev.shardwright.Reconcile")
-@Label("Reconcile")
-@Category("Shardwright")
-@Description("One reconcile of one ElasticCluster")
-@StackTrace(false)
-final class ReconcileEvent extends Event {
-    @Label("Namespace")
-    String namespace;
-
-    @Label("Name")
-    String name;
+final class ReconcileEvent {
+    private ReconcileEvent() {}
 
     /** Runs a reconcile and records it, also if it fails. */
     static <T> T around(ElasticCluster cluster, Supplier<T> reconcile) {
-        ReconcileEvent event = new ReconcileEvent();
+        // The first use of an event's class loads a hundred classes of the recorder.
+        if (!FlightRecorder.isInitialized()) {
+            return reconcile.get();
+        }
+        Recorded event = new Recorded();
         event.begin();
         try {
             return reconcile.get();
@@ -36,5 +32,18 @@ final class ReconcileEvent extends Event {
                 event.commit();
             }
         }
+    }
+
+    @Name("dev.shardwright.Reconcile")
+    @Label("Reconcile")
+    @Category("Shardwright")
+    @Description("One reconcile of one ElasticCluster")
+    @StackTrace(false)
+    static final class Recorded extends Event {
+        @Label("Namespace")
+        String namespace;
+
+        @Label("Name")
+        String name;
     }
 }
