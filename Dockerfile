@@ -7,6 +7,7 @@ COPY deploy/crds deploy/crds
 RUN --mount=type=cache,target=/root/.m2 \
     mvn -q -B package -Dmaven.test.skip=true -Dquarkus.package.jar.type=uber-jar \
     && mv target/shardwright-*-runner.jar /shardwright.jar \
+    && java src/main/docker/SlimJar.java /shardwright.jar \
     && javac -d /training src/main/docker/Training.java
 
 FROM eclipse-temurin:25-jre
@@ -14,6 +15,8 @@ COPY --from=build /shardwright.jar /src/src/main/docker/jvm.options /app/
 # A start, which leaves the classes that it loads in a cache for the starts to come.
 RUN --mount=type=bind,from=build,source=/training,target=/training \
     java -cp /training Training java @/app/jvm.options -XX:AOTCacheOutput=/app/shardwright.aot -jar /app/shardwright.jar
+# With an arena of malloc for each thread, freed memory would stay in many places.
+ENV MALLOC_ARENA_MAX=1
 USER 65532:65532
 EXPOSE 8080
 ENTRYPOINT ["java", "@/app/jvm.options", "-XX:AOTCache=/app/shardwright.aot", "-jar", "/app/shardwright.jar"]

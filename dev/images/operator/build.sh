@@ -12,7 +12,7 @@ build_operator() {
   home=$(newest_jdk)
   out=$IMAGES/operator/$(tr -c 'A-Za-z0-9.\n' - <<<"$reference").tar
   base=$(operator_runtime)
-  key=$(hash_of "$jar" "$base" "$OPERATOR_IMAGE_FILES/jvm.options" "$OPERATOR_IMAGE_FILES/Training.java" "$HERE/archive.py" "${OPERATOR_JVM_FLAGS-}")
+  key=$(hash_of "$jar" "$base" "$OPERATOR_IMAGE_FILES"/* "$HERE/archive.py" "${OPERATOR_JVM_FLAGS-}")
   if ! is_current "$out" "$key"; then
     work=$(mktemp -d)
     operator_app "$jar" "$work/root"
@@ -48,8 +48,12 @@ operator_app() {
   cp "$1" "$2/app/shardwright.jar"
   cp "$OPERATOR_IMAGE_FILES/jvm.options" "$2/app/"
   [ -z "${OPERATOR_JVM_FLAGS+set}" ] || echo "$OPERATOR_JVM_FLAGS" >"$2/app/jvm.options"
-  # An older Java lacks some of these options, and with them the cache of classes.
-  jdk 25 >/dev/null || echo -XX:+IgnoreUnrecognizedVMOptions >>"$2/app/jvm.options"
+  if jdk 25 >/dev/null; then
+    "$(jdk 25)/bin/java" -XX:TieredStopAtLevel=1 "$OPERATOR_IMAGE_FILES/SlimJar.java" "$2/app/shardwright.jar"
+  else
+    # An older Java lacks some of these options, and with them the cache of classes.
+    echo -XX:+IgnoreUnrecognizedVMOptions >>"$2/app/jvm.options"
+  fi
   touch -d @0 "$2"/app/*
   chown -R 0:0 "$2"
   chmod -R u=rwX,go=rX "$2"
@@ -72,6 +76,6 @@ operator_train() {
   rm -rf --one-file-system "$root"
 }
 
-OPERATOR_CONFIG='{"User": "65532:65532", "WorkingDir": "/app", "Env": ["PATH=/usr/bin", "JAVA_HOME=/usr/lib/java"],
+OPERATOR_CONFIG='{"User": "65532:65532", "WorkingDir": "/app", "Env": ["PATH=/usr/bin", "JAVA_HOME=/usr/lib/java", "MALLOC_ARENA_MAX=1"],
   "ExposedPorts": {"8080/tcp": {}},
   "Entrypoint": ["java", "@/app/jvm.options", "-XX:AOTCache=/app/shardwright.aot", "-jar", "/app/shardwright.jar"]}'

@@ -46,10 +46,6 @@ final class Training {
                {"name":"data","roles":["data","ingest"],"replicas":2,"resources":{"requests":{"cpu":"1","memory":"1Gi"},
                  "limits":{"memory":"1Gi"}},"storage":{"size":"1Gi"}}]}}
             """;
-    private static final String ALL_ALLOWED = """
-            {"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectRulesReview","spec":{},"status":{"incomplete":false,
-             "nonResourceRules":[],"resourceRules":[{"verbs":["*"],"apiGroups":["*"],"resources":["*"]}]}}
-            """;
     private static final String ABSENT = """
             {"apiVersion":"v1","kind":"Status","status":"Failure","reason":"NotFound","code":404,"message":"not here"}
             """;
@@ -97,9 +93,10 @@ final class Training {
         System.exit(0);
     }
 
-    /** What the kubelet and Prometheus ask. */
+    /** What the kubelet and Prometheus ask. They do not use HTTP/2, so its classes stay out of the cache. */
     private static void probe(int port) throws IOException, InterruptedException {
-        try (HttpClient client = HttpClient.newHttpClient()) {
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             for (String path : List.of("/q/health/ready", "/q/health/live", "/q/metrics", "/metrics")) {
                 client.send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -166,9 +163,7 @@ final class Training {
     }
 
     private void answer(OutputStream out, String method, String path, String body) throws IOException {
-        if (path.endsWith("/selfsubjectrulesreviews")) {
-            reply(out, 200, ALL_ALLOWED);
-        } else if (!"GET".equals(method)) {
+        if (!"GET".equals(method)) {
             String written =
                     body.replaceFirst("\"metadata\" *: *\\{", "\"metadata\":{\"uid\":\"1\",\"resourceVersion\":\"2\",");
             if (path.contains("/leases")) {

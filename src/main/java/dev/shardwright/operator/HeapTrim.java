@@ -21,7 +21,7 @@ public class HeapTrim {
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
     private static final double GROWN = 1.1;
-    private static final long SLACK = 12L << 20;
+    private static final long SLACK = 2L << 20;
 
     private final LongSupplier committed;
     private final Runnable collect;

@@ -27,12 +27,12 @@ class HeapTrimTest {
     @Test
     void collectsAgainWhenTheHeapHasGrown() {
         trim.check();
-        committed = 65 * MEBI;
+        committed = 56 * MEBI;
         trim.check();
         assertThat(collections)
-                .as("the heap grew by less than 10 % plus 12 MiB")
+                .as("the heap grew by less than 10 % plus 2 MiB")
                 .isOne();
-        committed = 70 * MEBI;
+        committed = 58 * MEBI;
         trim.check();
         assertThat(collections).isEqualTo(2);
     }

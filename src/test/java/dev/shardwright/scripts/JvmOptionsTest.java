@@ -1,12 +1,12 @@
 package dev.shardwright.scripts;
 
+import static dev.shardwright.scripts.JdkTools.JAVA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.scripts.ScriptRunner.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,8 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The class cache that the options of the image create works on other machines than the one that built it. */
 @EnabledForJreRange(minVersion = 25, disabledReason = "the options of the image need JDK 25")
 class JvmOptionsTest {
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String OPTIONS = "@src/main/docker/jvm.options";
 
     @TempDir
@@ -50,8 +48,8 @@ class JvmOptionsTest {
                     }
                 }
                 """);
-        tool("javac", "-proc:none", "-cp", work.toString(), source.toString());
-        tool("jar", "cfe", jar(), "Small", "-C", work.toString(), "Small.class");
+        JdkTools.run("javac", "-proc:none", "-cp", work.toString(), source.toString());
+        JdkTools.run("jar", "cfe", jar(), "Small", "-C", work.toString(), "Small.class");
         Path cache = work.resolve("small.aot");
         Result training = new ScriptRunner(work)
                 .run(JAVA, OPTIONS, "-XX:MaxRAM=" + memory, "-XX:AOTCacheOutput=" + cache, "-jar", jar());
@@ -76,11 +74,5 @@ class JvmOptionsTest {
 
     private String jar() {
         return work.resolve("small.jar").toString();
-    }
-
-    private static void tool(String name, String... arguments) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
-                .as(name)
-                .isZero();
     }
 }
