@@ -3,6 +3,7 @@ package dev.shardwright.operator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.json.ClientJson;
+import dev.shardwright.kubernetes.reconcile.ReconcileQueue;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -84,10 +85,14 @@ public class OperatorBeans {
         return new RunningReconciles();
     }
 
-    /** The metrics of the framework: reconciles by kind. Metrics by resource would add 90 lines for each resource. */
+    /**
+     * The metrics of the framework: reconciles by kind. Metrics by resource would add 90 lines for each resource. The
+     * queue needs their calls to order the reconciles.
+     */
     @Produces
     @Singleton
     Metrics metrics(MeterRegistry registry, RunningReconciles reconciles) {
-        return new AggregatedMetrics(List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), reconciles));
+        return new AggregatedMetrics(
+                List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), reconciles, new ReconcileQueue()));
     }
 }
