@@ -15,9 +15,6 @@ import java.util.regex.Pattern;
  * @param flags the values of each flag, by its long name
  */
 record Arguments(String command, List<String> operands, Map<String, List<String>> flags) {
-    /** kubectl writes "-w, --watch=false:" and "--for='':". Helm writes "--wait" and "--set stringArray". */
-    private static final String FLAG = "(?m)^\\s+(?=(?:-\\w, )?%1$s[=, \\[])(?:-\\w, )?(--[\\w-]+)(=\\S*| \\S+)?";
-
     /** Refuses a command or a flag that the help does not have. */
     static Arguments of(List<String> arguments, Function<String, String> helpOf) {
         String command = "";
@@ -28,8 +25,7 @@ record Arguments(String command, List<String> operands, Map<String, List<String>
             String help = helpOf.apply(command);
             if (word.matches("-.+")) {
                 List<String> parts = nameAndValue(word);
-                Matcher flag = Pattern.compile(FLAG.formatted(Pattern.quote(parts.getFirst())))
-                        .matcher(help);
+                Matcher flag = lineOf(parts.getFirst()).matcher(help);
                 if (!flag.find()) {
                     throw new Mistake(command + " has no flag " + parts.getFirst());
                 }
@@ -50,6 +46,12 @@ record Arguments(String command, List<String> operands, Map<String, List<String>
 
     List<String> values(String flag) {
         return flags.getOrDefault(flag, List.of());
+    }
+
+    /** kubectl writes "-w, --watch=false:" and "--for='':". Helm writes "--wait" and "--set stringArray". */
+    private static Pattern lineOf(String flag) {
+        return Pattern.compile(
+                "(?m)^\\s+(?=(?:-\\w, )?" + Pattern.quote(flag) + "[=, \\[])(?:-\\w, )?(--[\\w-]+)(=\\S*| \\S+)?");
     }
 
     private static List<String> nameAndValue(String word) {

@@ -88,7 +88,7 @@ final class KubectlCommands {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static void checkOutput(ServedKind kind, String output) {

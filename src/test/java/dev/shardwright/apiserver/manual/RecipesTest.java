@@ -54,7 +54,7 @@ class RecipesTest {
             kubectl get pvc -o custom-columns=SIZE:.spec.size => no field spec.size
             kubectl get events --field-selector object.name=a => no field object.name
             kubectl patch esc a --type merge -p '{"spec": {"pause": true}}' => unknown field "spec.pause"
-            kubectl patch esc a --type merge -p '{"spec": {"version": "6.8.0"}}' => version is not supported
+            kubectl patch esc a --type merge -p '{"spec": {"version": "6.8.0"}}' => 6.8.0 is not supported
             kubectl patch esc a -p '{"spec": {"hibernate": true}}' => needs --type merge
             kubectl patch esc a --type json -p '[{"op": "remove", "path": "/spec/pools/0"}]' => no field spec.pools.0
             kubectl shardwright -n a explain b => no command explain
