@@ -26,6 +26,7 @@ control_plane_up() {
   mkdir -p "$STATE/log" "$STATE/volumes"
   # No fsync: the data of this etcd does not need to survive a crash of the machine.
   start etcd "$kube/etcd" --name shardwright-dev --data-dir "$STATE/etcd" --unsafe-no-fsync --log-level warn \
+    --quota-backend-bytes $((8 << 30)) \
     --listen-client-urls "$etcd" --advertise-client-urls "$etcd" --listen-peer-urls http://127.0.0.1:12380 \
     --initial-advertise-peer-urls http://127.0.0.1:12380 --initial-cluster shardwright-dev=http://127.0.0.1:12380
   start kube-apiserver "$kube/kube-apiserver" --etcd-servers "$etcd" --secure-port "$API_PORT" --advertise-address "$API_IP" \

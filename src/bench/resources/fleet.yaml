@@ -1,4 +1,4 @@
-# Three nodes with all roles. No scheduler is responsible for their pods. The benchmark replaces the version.
+# Nodes with all roles. No scheduler is responsible for their pods. The benchmark replaces their number and version.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -6,6 +6,8 @@ import java.time.Duration;
 enum BenchSetting {
     /** Clusters of the smaller fleet, at least 10. The larger one has ten times as many. */
     FLEET("bench.fleet", 100),
+    /** Nodes of each cluster of a fleet. */
+    FLEET_NODES("bench.fleet-nodes", 3),
     /** Pairs of turns in the section eck. */
     ECK_PAIRS("bench.pairs", 5),
     /** Pairs of runs in the section content, with and without the operator. The property sets both numbers. */

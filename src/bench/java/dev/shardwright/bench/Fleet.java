@@ -24,23 +24,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 /**
- * Simulated clusters of three nodes in one namespace. Each has a SnapshotRepository, a SnapshotSchedule and an
+ * Simulated clusters in one namespace. Each has a SnapshotRepository, a SnapshotSchedule and an
  * ElasticUser of the same name.
  */
 final class Fleet implements AutoCloseable {
     private static final String POOL = "all";
-    private static final int NODES = 3;
+    private static final int NODES = BenchSetting.FLEET_NODES.number();
     private static final int RESOURCES_PER_CLUSTER = 4;
 
     /** Enough to keep the processors busy, and so few that no cluster passes a time limit of the operator. */
-    private static final int CREATED_AT_ONCE = 30;
+    private static final int CREATED_AT_ONCE = 50;
+
+    private static final int CONNECTIONS = 4;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-    private final ClusterManifest manifest = ClusterManifest.read(Path.of("src", "bench", "resources", "fleet.yaml"));
+    private final ClusterManifest manifest = ClusterManifest.read(Path.of("src", "bench", "resources", "fleet.yaml"))
+            .putInPool(POOL, "replicas", "" + NODES);
+    private final Semaphore connections = new Semaphore(CONNECTIONS);
     private final TestNamespace namespace;
     private final List<String> names;
     private final SimulatedClusters simulation;
@@ -77,26 +82,41 @@ final class Fleet implements AutoCloseable {
         awaitSettled();
     }
 
-    /** Each resource is created when it has the least to wait for, because each wait is written to its status. */
+    /** A user or a repository that comes after its cluster would cost a write to each pod. */
     private void create(String name, SharedIndexInformer<Pod> watched) {
         Resources resources = new Resources(namespace);
         String cluster = "clusterRef: {name: " + name + "}\n";
-        namespace.apply(manifest.named(name));
+        send(() -> {
+            resources.apply("ElasticUser", name, cluster + "roles: [" + FleetAnswers.ROLE + "]");
+            resources.apply("SnapshotRepository", name, cluster + "s3: {bucket: backups, basePath: " + name + "}");
+            namespace.apply(manifest.named(name));
+        });
         FastWaiting.until("the pods of " + name, () -> pods(name, watched).size() == NODES);
-        ServerCertificate certificate = simulation.certificate(name);
-        FleetAnswers elasticsearch = new FleetAnswers(name, pods(name, watched), certificate.serialNumber());
-        answers.put(name, simulation.start(elasticsearch, certificate));
-        await(ElasticCluster.class, name);
-
-        resources.apply("ElasticUser", name, cluster + "roles: [" + FleetAnswers.ROLE + "]");
-        resources.apply("SnapshotRepository", name, cluster + "s3: {bucket: backups, basePath: " + name + "}");
+        send(() -> {
+            ServerCertificate certificate = simulation.certificate(name);
+            FleetAnswers elasticsearch = new FleetAnswers(name, pods(name, watched), certificate.serialNumber());
+            answers.put(name, simulation.start(elasticsearch, certificate));
+        });
         await(SnapshotRepository.class, name);
         int inHalfADay = LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour();
-        resources.apply("SnapshotSchedule", name, """
+        send(() -> resources.apply("SnapshotSchedule", name, """
                 schedule: 0 %d * * *
-                template: {spec: {repositoryRef: {name: %s}}}""".formatted(inHalfADay, name));
-        await(SnapshotSchedule.class, name);
+                template: {spec: {repositoryRef: {name: %s}}}""".formatted(inHalfADay, name)));
+        await(ElasticCluster.class, name);
         await(ElasticUser.class, name);
+    }
+
+    /** Repeats the requests after a failure: on a busy machine, one of many thousands can time out. */
+    private void send(Runnable requests) {
+        connections.acquireUninterruptibly();
+        try {
+            FastWaiting.until("an answer of the API server", () -> {
+                requests.run();
+                return true;
+            });
+        } finally {
+            connections.release();
+        }
     }
 
     private List<Pod> pods(String cluster, SharedIndexInformer<Pod> watched) {

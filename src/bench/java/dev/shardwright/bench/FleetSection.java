@@ -32,8 +32,9 @@ final class FleetSection implements Section {
     public String title() {
         return String.format(
                 Locale.ROOT,
-                "%,d green clusters of three simulated nodes, each with a repository, a schedule and a user",
-                clusters);
+                "%,d green clusters of %d simulated nodes, each with a repository, a schedule and a user",
+                clusters,
+                BenchSetting.FLEET_NODES.number());
     }
 
     @Override
@@ -42,6 +43,7 @@ final class FleetSection implements Section {
                 Fleet fleet = new Fleet(installation.namespace("fleet"), clusters)) {
             Console.print("  creating the resources");
             Console.print("  all green after %.0f s".formatted(FastWaiting.seconds(fleet::create)));
+            EndedProcesses.print(installation.client(), installation.operator());
             int ended = endedProcesses(installation);
             double peak = installation.process().memoryPeak();
             add(Line.of("memory-created", "resident memory while they are created, peak", peak, "MB"));
@@ -49,9 +51,7 @@ final class FleetSection implements Section {
             idle(installation, fleet);
             memory(installation, ended);
             long unknown = fleet.received(Asked.NOT_SIMULATED).total();
-            if (unknown > 0) {
-                Console.print("  " + unknown + " requests were not simulated: add them to FleetAnswers");
-            }
+            add(Line.of("not-simulated", "requests that the simulation could not answer", (double) unknown, ""));
             return List.copyOf(lines);
         } catch (RuntimeException | AssertionError e) {
             throw lines.isEmpty() ? new IllegalStateException(e) : new IncompleteException(lines, e);
@@ -77,6 +77,8 @@ final class FleetSection implements Section {
         RequestCounts polls = fleet.received(Asked.POLL).since(pollsBefore);
         long verified = fleet.received(Asked.VERIFICATION).since(verifiedBefore).total();
         Requests made = installation.requests(from, to);
+        Requests reads = made.reads();
+        Requests writes = made.writes();
 
         add(Line.of("polled", "clusters that are polled while idle", (double) polls.clusters(), "", Goal.exactly(clusters))
                 .detail(Figure.text(polls.total() / minutes / clusters) + " polls a minute for each"));
@@ -84,10 +86,10 @@ final class FleetSection implements Section {
         add(Line.of(
                         "idle-requests",
                         "requests to the API server in an idle minute",
-                        (made.reads().size() + made.writes().size()) / minutes,
+                        (reads.size() + writes.size()) / minutes,
                         "")
-                .detail("%s in %s minutes, with %d verifications of repositories"
-                        .formatted(made, Figure.text(minutes), verified)));
+                .detail("reads: %s; writes: %s; in %s minutes, with %d verifications of repositories"
+                        .formatted(reads, writes, Figure.text(minutes), verified)));
     }
 
     private void memory(Installation installation, int endedBeforeRestart) {
@@ -111,7 +113,6 @@ final class FleetSection implements Section {
     }
 
     private static int endedProcesses(Installation installation) {
-        EndedProcesses.print(installation.client(), installation.operator());
         return installation
                 .operatorPod()
                 .getStatus()

@@ -3,6 +3,7 @@ package dev.shardwright.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.shardwright.bench.FleetAnswers.Asked;
 import dev.shardwright.elasticsearch.TestClients;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -10,6 +11,8 @@ import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.security.HttpSecurity;
+import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.selection.Selection;
 import dev.shardwright.elasticsearch.target.Endpoint;
@@ -21,7 +24,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +46,7 @@ class SimulatedAnswersTest {
                 .withName("large-" + pool + "-" + ordinal)
                 .withUid("uid-" + pool + ordinal)
                 .addToLabels(Labels.POOL, pool)
+                .addToAnnotations(Labels.FILE + "elasticsearch.yml", "\"http.port\": 9200\n")
                 .endMetadata()
                 .build();
     }
@@ -86,6 +92,54 @@ class SimulatedAnswersTest {
             assertThat(selection.indices()).hasSize(INDICES);
             assertThat(value(api.aliases())).isEmpty();
         }
+    }
+
+    @Test
+    void theLargeClusterTakesASnapshotInItsRepository() {
+        answers = new LargeCluster("large", PODS, INDICES);
+
+        try (HttpData api = TestClients.data(target)) {
+            assertRegistered(api);
+            assertThat(value(Outcome.required(api.snapshot("backups", "all")))).isEmpty();
+            answers.to("PUT", "/_snapshot/backups/all", "{\"indices\": [\"logs\"], \"metadata\": {}}");
+            assertThat(value(Outcome.required(api.snapshot("backups", "all")))).isPresent();
+        }
+    }
+
+    @Test
+    void aClusterOfAFleetAnswersAndCountsTheRequestsOfAllItsResources() {
+        FleetAnswers fleet = new FleetAnswers("large", PODS, "c0ffee");
+        answers = fleet;
+        Endpoint node = target.endpoints().getFirst();
+
+        assertPolled(0);
+        try (HttpElasticsearch api = TestClients.elasticsearch(target)) {
+            assertThat(value(api.setups(List.of("id-large-data-0"))).getFirst().settings())
+                    .containsEntry("http.port", "9200");
+        }
+        try (HttpData api = TestClients.data(target)) {
+            assertRegistered(api);
+        }
+        try (HttpSecurity api = new HttpSecurity(target)) {
+            assertThat(value(api.roles())).containsKey(FleetAnswers.ROLE);
+            assertThat(value(api.logIn(node, target.authentication()))).containsExactly(FleetAnswers.ROLE);
+            assertThat(value(api.certificates(node))).containsExactly("c0ffee");
+            assertThat(value(api.keys(new SecurityApi.KeyQuery("", Set.of(), Map.of(), 1))))
+                    .isEmpty();
+        }
+
+        assertThat(List.of(Asked.POLL, Asked.LOGIN, Asked.VERIFICATION, Asked.NOT_SIMULATED))
+                .map(fleet::count)
+                .containsExactly(1L, 1L, 1L, 0L);
+    }
+
+    private static void assertRegistered(HttpData api) {
+        assertThat(value(api.repository("backups"))).isEmpty();
+        value(Outcome.required(api.putRepository("backups", "fs", Map.of("location", "/snapshots"))));
+
+        assertThat(value(api.repository("backups"))).isPresent();
+        assertThat(value(Outcome.required(api.verifyRepository("backups")))).hasSameSizeAs(PODS);
+        assertThat(value(Outcome.required(api.newestSnapshots("backups", 1)))).isEmpty();
     }
 
     private void assertPolled(int indices) {
