@@ -160,11 +160,18 @@ final class ComparedCluster implements AutoCloseable {
     public void close() {
         KubernetesClient client = namespace.client();
         try (pods) {
+            // The pods come first: once a stop hook has begun with the usual grace period, a shorter one does not end it.
+            deletePods();
             applied.forEach(resource -> client.resource(resource).delete());
             Waiting.until("the end of " + name, TIMEOUT, () -> "", () -> {
                 client.apps().statefulSets().inNamespace(namespace.name()).delete();
-                return client.pods().inNamespace(namespace.name()).withGracePeriod(1).delete().isEmpty();
+                return deletePods() == 0;
             });
         }
+    }
+
+    /** Returns how many pods there were. */
+    private int deletePods() {
+        return namespace.client().pods().inNamespace(namespace.name()).withGracePeriod(1).delete().size();
     }
 }

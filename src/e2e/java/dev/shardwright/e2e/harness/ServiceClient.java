@@ -4,7 +4,6 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.kubernetes.Names;
-import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ public final class ServiceClient {
     }
 
     public void stop() {
-        pod().delete();
+        namespace.client().pods().inNamespace(namespace.name()).withName(POD).delete();
     }
 
     private void awaitMoreThan(int requests) {
@@ -85,10 +84,6 @@ public final class ServiceClient {
 
     /** One line for each request so far. */
     public List<String> results() {
-        return pod().getLog().lines().toList();
-    }
-
-    private PodResource pod() {
-        return namespace.client().pods().inNamespace(namespace.name()).withName(POD);
+        return namespace.log(POD);
     }
 }
