@@ -16,9 +16,11 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -62,15 +64,30 @@ public final class ClientJson {
         return serialization;
     }
 
-    /**
-     * The framework copies a resource before each reconcile, by default through JSON. Specs and statuses are records that do
-     * not change, so a copy needs only its own metadata.
-     */
+    /** Avoids the copies that the client and the framework make by default. */
     private static final class Serialization extends KubernetesSerialization {
+        private final ObjectMapper mapper;
+
         Serialization(ObjectMapper mapper, boolean searchesKinds) {
             super(mapper, searchesKinds);
+            this.mapper = mapper;
         }
 
+        @Override
+        public <T> T unmarshal(String text, Class<T> type) {
+            Optional<WatchEvent> event = type == WatchEvent.class ? WatchedObject.event(text, mapper) : Optional.empty();
+            return event.isPresent() ? type.cast(event.get()) : super.unmarshal(text, type);
+        }
+
+        @Override
+        public <T> T convertValue(Object value, Class<T> type) {
+            return value instanceof WatchedObject object ? object.as(type, mapper) : super.convertValue(value, type);
+        }
+
+        /**
+         * The framework copies a resource before each reconcile, by default through JSON. Specs and statuses are records
+         * that do not change, so a copy needs only its own metadata.
+         */
         @Override
         @SuppressWarnings("unchecked") // The copy has the class of the original.
         public <T> T clone(T object) {
@@ -100,7 +117,7 @@ public final class ClientJson {
         }
     }
 
-    /** A watch first reads unknown kinds in this form, and converts them by recursion. */
+    /** Objects of unknown kinds are read in this form, by recursion. */
     private static final class GenericDeserializer extends DelegatingDeserializer {
         private static final long serialVersionUID = 1L;
 
@@ -115,7 +132,7 @@ public final class ClientJson {
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            JsonNode json = ResourceDeserializer.withoutDeepParts(context.readTree(parser));
+            JsonNode json = ResourceDeserializer.readLimited(parser, context);
             try (JsonParser rest = json.traverse(parser.getCodec())) {
                 rest.nextToken();
                 return super.deserialize(rest, context);

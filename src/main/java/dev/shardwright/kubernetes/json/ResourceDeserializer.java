@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes.json;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -33,7 +34,7 @@ final class ResourceDeserializer extends JsonDeserializer<CustomResource<?, ?>> 
 
     @Override
     public CustomResource<?, ?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-        JsonNode json = withoutDeepParts(context.readTree(parser));
+        JsonNode json = readLimited(parser, context);
         CustomResource<Object, Object> resource = empty(type.getRawClass());
         JavaType parts = type.findSuperType(CustomResource.class);
         List<String> unreadable = new ArrayList<>();
@@ -70,11 +71,35 @@ final class ResourceDeserializer extends JsonDeserializer<CustomResource<?, ?>> 
         return context.readTreeAsValue(context.getNodeFactory().objectNode(), type);
     }
 
+    /** Reads a resource without its managed fields and without values that have too many levels. */
+    static JsonNode readLimited(JsonParser parser, DeserializationContext context) throws IOException {
+        return withoutDeepParts(readWithoutManagedFields(parser, context, true));
+    }
+
+    /** The managed fields name all fields of the spec, so they are larger than the spec and have as many levels. */
+    private static JsonNode readWithoutManagedFields(JsonParser parser, DeserializationContext context, boolean isRoot)
+            throws IOException {
+        if (!parser.isExpectedStartObjectToken()) {
+            return context.readTree(parser);
+        }
+        ObjectNode object = context.getNodeFactory().objectNode();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String name = parser.currentName();
+            parser.nextToken();
+            if (isRoot && name.equals("metadata")) {
+                object.set(name, readWithoutManagedFields(parser, context, false));
+            } else if (!isRoot && name.equals("managedFields")) {
+                parser.skipChildren();
+            } else {
+                object.set(name, context.readTree(parser));
+            }
+        }
+        return object;
+    }
+
     /** Removes values with too many levels, and marks the resource. */
-    static JsonNode withoutDeepParts(JsonNode json) {
+    private static JsonNode withoutDeepParts(JsonNode json) {
         if (json.get("metadata") instanceof ObjectNode metadata) {
-            // They contain the names of all fields, and have as many levels as the spec.
-            metadata.remove("managedFields");
             List<String> removed = new ArrayList<>();
             for (String part : PARTS) {
                 if (isDeeper(json.path(part), DEEPEST)) {

@@ -1,0 +1,95 @@
+package dev.shardwright.kubernetes.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import dev.shardwright.api.content.ClusterContent;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.WatchEvent;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.lang.management.ManagementFactory;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Reads events with the same two calls as the watches of the client. */
+class WatchedObjectTest {
+    private static final String POD = """
+            {"kind":"Pod","apiVersion":"v1",
+             "metadata":{"name":"a","labels":{"resourceVersion":"wrong"},"resourceVersion":"7"},"spec":{"nodeName":"host"}}
+            """;
+
+    private final KubernetesSerialization json = ClientJson.serialization();
+
+    @Test
+    void watchGetsTheVersionAndThenTheObjectInItsOwnKind() {
+        WatchEvent event = json.unmarshal(event("DELETED", POD), WatchEvent.class);
+
+        assertThat(event.getType()).isEqualTo("DELETED");
+        assertThat(((HasMetadata) event.getObject()).getMetadata().getResourceVersion())
+                .isEqualTo("7");
+        assertThat(json.convertValue(event.getObject(), Pod.class)).isEqualTo(json.unmarshal(POD, Pod.class));
+        assertThat(json.convertValue(event.getObject(), GenericKubernetesResource.class)
+                        .<String>get("spec", "nodeName"))
+                .isEqualTo("host");
+    }
+
+    @Test
+    void errorIsAStatus() {
+        String gone = "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"code\":410}";
+
+        assertThat(json.unmarshal(event("ERROR", gone), WatchEvent.class).getObject())
+                .isInstanceOf(Status.class);
+    }
+
+    @Test
+    void eventWithItsTypeAtTheEndIsRead() {
+        assertThat(read("{\"object\":" + POD + ",\"type\":\"ADDED\"}", Pod.class))
+                .isEqualTo(json.unmarshal(POD, Pod.class));
+    }
+
+    /** The garbage of this event decides how long the collector pauses the renewals of the lease. */
+    @Test
+    void contentAtItsLimitCostsNoMoreThanItsSpec() {
+        String content = """
+                {"apiVersion":"shardwright.dev/v1alpha1","kind":"ClusterContent",
+                 "metadata":{%s"name":"large","resourceVersion":"7"},"spec":{"indexTemplates":{"logs":{%s}}}}
+                """;
+        String spec = fields("\"f%d\":{\"type\":\"long\"}");
+        String managed = "\"managedFields\":[{\"fieldsV1\":{" + fields("\"f:f%d\":{\".\":{},\"f:type\":{}}") + "}}],";
+        String alone = content.formatted("", spec);
+        String event = event("MODIFIED", content.formatted(managed, spec));
+        assertThat(read(event, ClusterContent.class).getSpec())
+                .isEqualTo(json.unmarshal(alone, ClusterContent.class).getSpec());
+
+        long forTheSpec = allocatedBy(() -> json.unmarshal(alone, ClusterContent.class));
+        long forTheEvent = allocatedBy(() -> read(event, ClusterContent.class));
+
+        assertThat(forTheEvent).isLessThan(2 * forTheSpec);
+    }
+
+    private <T> T read(String event, Class<T> kind) {
+        Object object = json.unmarshal(event, WatchEvent.class).getObject();
+        return kind.isInstance(object) ? kind.cast(object) : json.convertValue(object, kind);
+    }
+
+    private static String event(String type, String object) {
+        return "{\"type\":\"" + type + "\",\"object\":" + object + "}";
+    }
+
+    private static String fields(String field) {
+        return IntStream.range(0, 40_000).mapToObj(field::formatted).collect(Collectors.joining(","));
+    }
+
+    private static long allocatedBy(Runnable work) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        System.out.println("ALLOC " + bytes);
+        return bytes;
+    }
+}
