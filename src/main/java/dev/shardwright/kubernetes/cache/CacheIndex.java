@@ -3,6 +3,7 @@ package dev.shardwright.kubernetes.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,11 @@ public final class CacheIndex<R extends HasMetadata> {
         return resource.getNamespace().orElse("") + "/" + resource.getName();
     }
 
-    /** The resources with one of these keys. */
+    /** The resources with one of these keys; none while the cache does not run. */
     public List<R> find(List<String> keys) {
+        if (cache instanceof AbstractEventSource<?, ?> source && !source.isRunning()) {
+            return List.of();
+        }
         Map<String, R> byUid = new LinkedHashMap<>();
         Stream.concat(keys.stream(), Stream.of(EVERY_KEY))
                 .flatMap(key -> cache.byIndex(name, key).stream())

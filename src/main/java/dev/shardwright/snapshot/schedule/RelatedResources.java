@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,24 +34,56 @@ final class RelatedResources {
     private final InformerEventSource<SnapshotRepository, SnapshotSchedule> repositories;
     private final InformerEventSource<ElasticCluster, SnapshotSchedule> clusters;
 
+    /** By their own name, that of their repository, and that of the temporary objects of their drills. */
+    private final CacheIndex<SnapshotSchedule> schedules;
+    /** By the name or address of their cluster. */
+    private final CacheIndex<SnapshotRepository> byCluster;
+
     RelatedResources(EventSourceContext<SnapshotSchedule> context) {
+        schedules = new CacheIndex<>(context.getPrimaryCache(), "names", schedule -> {
+            String name = schedule.getMetadata().getName();
+            return keys(schedule, Stream.of(name, repository(schedule), RunName.temporary(name)));
+        });
         snapshots = source(Snapshot.class, RelatedResources::isRelated, context);
         restores = source(Restore.class, RelatedResources::isRelated, context);
         repositories = source(SnapshotRepository.class, RelatedResources::isRelated, context);
         clusters = source(ElasticCluster.class, this::isRelated, context);
+        byCluster = new CacheIndex<>(
+                repositories, "cluster", any -> keys(any, Stream.of(any.getSpec().clusterName())));
     }
 
     List<EventSource<?, SnapshotSchedule>> sources() {
         return List.of(snapshots, restores, repositories, clusters);
     }
 
-    /** The resources in the schedule's namespace, from the caches. */
+    /**
+     * The resources in the schedule's namespace, from the caches. Of the repositories and clusters, these are only those
+     * that its plan can use, because a namespace can have a thousand of them, each with a schedule.
+     */
     ScheduleView.Objects of(SnapshotSchedule schedule) {
+        List<Snapshot> allSnapshots = all(snapshots, schedule);
+        List<Restore> allRestores = all(restores, schedule);
+        String temporary = RunName.temporary(schedule.getMetadata().getName());
+        Set<String> repositoryNames = new TreeSet<>(List.of(repository(schedule), temporary));
+        Set<String> clusterNames = new TreeSet<>(List.of(temporary));
+        for (Snapshot snapshot : allSnapshots) {
+            if (isRelated(schedule, snapshot)) {
+                repositoryNames.add(snapshot.getSpec().repositoryRef().name());
+            }
+        }
+        for (Restore restore : allRestores) {
+            if (isRelated(schedule, restore) && restore.getStatus() != null && restore.getStatus().cluster() != null) {
+                clusterNames.add(restore.getStatus().cluster());
+            }
+        }
+        named(repositories, schedule, Set.of(repository(schedule)))
+                .forEach(own -> clusterNames.add(own.getSpec().clusterName()));
+        repositoriesOf(schedule, clusterNames.stream()).forEach(repositoryNames::add);
         return new ScheduleView.Objects(
-                all(snapshots, schedule),
-                all(restores, schedule),
-                all(repositories, schedule),
-                all(clusters, schedule));
+                allSnapshots,
+                allRestores,
+                named(repositories, schedule, repositoryNames),
+                named(clusters, schedule, clusterNames));
     }
 
     /** The resources in the namespace, from the API server. Used before each change that cannot be undone. */
@@ -81,11 +115,12 @@ final class RelatedResources {
     /** The Restores of its drills, and others that read one of its snapshots. */
     private static boolean isRelated(SnapshotSchedule schedule, Restore restore) {
         return isNamedAfter(schedule, restore.getMetadata().getName())
-                || Optional.ofNullable(restore.getSpec().snapshotRef())
-                        .map(SnapshotRef::name)
-                        .or(() -> Optional.ofNullable(restore.getSpec().snapshot()))
-                        .filter(name -> isNamedAfter(schedule, name))
-                        .isPresent();
+                || snapshotOf(restore).filter(name -> isNamedAfter(schedule, name)).isPresent();
+    }
+
+    private static Optional<String> snapshotOf(Restore restore) {
+        SnapshotRef ref = restore.getSpec().snapshotRef();
+        return Optional.ofNullable(ref == null ? restore.getSpec().snapshot() : ref.name());
     }
 
     /** The repository of its runs, and that of its drills. */
@@ -137,12 +172,12 @@ final class RelatedResources {
         return client.resources(kind).inNamespace(namespace).list().getItems();
     }
 
-    private static <T extends HasMetadata> InformerEventSource<T, SnapshotSchedule> source(
+    private <T extends HasMetadata> InformerEventSource<T, SnapshotSchedule> source(
             Class<T> kind, BiPredicate<SnapshotSchedule, T> concerns, EventSourceContext<SnapshotSchedule> context) {
         return new InformerEventSource<>(
                 InformerConfigurations.on(kind, SnapshotSchedule.class)
                         .withName(kind.getSimpleName())
-                        .withSecondaryToPrimaryMapper(object -> affected(kind.cast(object), concerns, context))
+                        .withSecondaryToPrimaryMapper(object -> affected(kind.cast(object), concerns))
                         .withOnUpdateFilter((after, before) -> kind != ElasticCluster.class || isOther(after, before))
                         .build(),
                 context);
@@ -157,11 +192,53 @@ final class RelatedResources {
                         after.getMetadata().getUid(), before.getMetadata().getUid());
     }
 
-    private static <T extends HasMetadata> Set<ResourceID> affected(
-            T object, BiPredicate<SnapshotSchedule, T> concerns, EventSourceContext<SnapshotSchedule> context) {
-        return CacheIndex.inNamespace(context.getPrimaryCache(), object.getMetadata().getNamespace())
+    private <T extends HasMetadata> Set<ResourceID> affected(T object, BiPredicate<SnapshotSchedule, T> concerns) {
+        String namespace = object.getMetadata().getNamespace();
+        return schedules.find(keys(object, namesInSchedules(object))).stream()
+                .filter(schedule -> schedule.getMetadata().getNamespace().equals(namespace))
                 .filter(schedule -> concerns.test(schedule, object))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
+    }
+
+    /** Each schedule to which the object is related has one of these names in the index. */
+    private Stream<String> namesInSchedules(HasMetadata object) {
+        String name = object.getMetadata().getName();
+        if (object instanceof Snapshot) {
+            return beginnings(name);
+        }
+        if (object instanceof Restore restore) {
+            return Stream.concat(Stream.of(name), snapshotOf(restore).stream()).flatMap(RelatedResources::beginnings);
+        }
+        if (object instanceof ElasticCluster) {
+            return Stream.concat(Stream.of(name), repositoriesOf(object, Stream.of(name)));
+        }
+        return Stream.of(name);
+    }
+
+    /** The parts of a name before each hyphen. */
+    private static Stream<String> beginnings(String name) {
+        return IntStream.range(0, name.length())
+                .filter(end -> name.charAt(end) == '-')
+                .mapToObj(end -> name.substring(0, end));
+    }
+
+    /** The names of the repositories of these clusters, in the namespace of an object. */
+    private Stream<String> repositoriesOf(HasMetadata object, Stream<String> clusterNames) {
+        return byCluster.find(keys(object, clusterNames)).stream()
+                .map(repository -> repository.getMetadata().getName());
+    }
+
+    private static <T extends HasMetadata> List<T> named(
+            InformerEventSource<T, SnapshotSchedule> source, SnapshotSchedule schedule, Set<String> names) {
+        return names.stream()
+                .flatMap(name -> source.get(new ResourceID(name, schedule.getMetadata().getNamespace())).stream())
+                .toList();
+    }
+
+    /** The keys of names in the namespace of an object. */
+    private static List<String> keys(HasMetadata object, Stream<String> names) {
+        return names.map(name -> CacheIndex.key(new ResourceID(name, object.getMetadata().getNamespace())))
+                .toList();
     }
 }
