@@ -21,9 +21,10 @@ import java.util.Set;
 /**
  * Creates the status of a repository.
  *
- * @param members the names of the nodes that must verify it
+ * @param members the number of nodes that must verify it
+ * @param isFirstCheck whether this process of the operator has not checked it yet
  */
-record RepositoryReport(SnapshotRepository resource, Registration wanted, int members, Instant now) {
+record RepositoryReport(SnapshotRepository resource, Registration wanted, int members, boolean isFirstCheck, Instant now) {
     static final String READY = "Ready";
     private static final Set<SnapshotReason> STEPS = Set.of(
             SnapshotReason.ReadingRegistration,
@@ -32,6 +33,8 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
             SnapshotReason.Verifying);
     /** While the repository is verified again, the earlier result is valid for this time. */
     private static final Duration WHILE_VERIFYING = RepositoryWorkflow.VERIFICATION_PERIOD.plusMinutes(2);
+    /** The same after a start of the operator, when the check has waited for the first reconcile of its cluster. */
+    private static final Duration AFTER_A_START = RepositoryWorkflow.VERIFICATION_PERIOD.multipliedBy(2);
 
     /** The repository cannot be used. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {
@@ -47,7 +50,7 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * last check had to wait: its reason is not written again with each attempt.
      */
     SnapshotRepositoryStatus inProgress(SnapshotReason reason, String message) {
-        boolean isKnown = verifiedFor(WHILE_VERIFYING).isPresent()
+        boolean isKnown = verifiedFor(isFirstCheck ? AFTER_A_START : WHILE_VERIFYING).isPresent()
                 || ready().filter(c -> !c.getStatus().equals("True")
                                 && STEPS.stream().noneMatch(step -> step.isOf(c))
                                 && generation().equals(c.getObservedGeneration()))

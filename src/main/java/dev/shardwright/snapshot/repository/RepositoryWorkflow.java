@@ -368,6 +368,6 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     private RepositoryReport report() {
-        return new RepositoryReport(run.resource(), wanted, members().size(), run.now());
+        return new RepositoryReport(run.resource(), wanted, members().size(), memory.verification.isEmpty(), run.now());
     }
 }

@@ -224,6 +224,22 @@ class RepositoryWorkflowTest {
         assertReady("Unknown", "Unreachable", SHORT_RETRY);
     }
 
+    /** With many clusters, the first check comes minutes after the start. After a long outage, nothing is known. */
+    @ParameterizedTest
+    @CsvSource({"15, true", "25, false"})
+    void aVerificationThatIsLateAfterARestartKeepsTheRepositoryReady(int minutes, boolean staysReady) {
+        ready();
+        world.restartOperator();
+        world.written.clear();
+
+        world.reconcileAfter(Duration.ofMinutes(minutes));
+
+        assertReady("True", "Verified", VALIDITY);
+        assertThat(world.written.stream()
+                        .allMatch(status -> status.conditions().getFirst().getStatus().equals("True")))
+                .isEqualTo(staysReady);
+    }
+
     @Test
     void restartedOperatorOnlyReadsTheRegistration() {
         ready();
