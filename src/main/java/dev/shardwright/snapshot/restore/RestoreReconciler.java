@@ -36,7 +36,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jboss.logging.Logger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the workflow of each Restore until it has finished, and another one for each that is deleted. */
 @ControllerConfiguration(
@@ -49,7 +50,7 @@ import org.jboss.logging.Logger;
 @GradualRetry(maxAttempts = -1, initialInterval = 1000, maxInterval = 60_000)
 public final class RestoreReconciler extends WorkflowReconciler<Restore, RestoreStatus, KubernetesRestoreReferences>
         implements Cleaner<Restore> {
-    private static final Logger LOG = Logger.getLogger(RestoreReconciler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreReconciler.class);
 
     public RestoreReconciler(
             KubernetesClient client, InstantSource clock, ClusterDirectory directory, ConnectionPool connections) {
@@ -86,8 +87,8 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
 
     /** Writes an event and a log entry. A namespace that is being deleted accepts no events. */
     private void leftBehind(Restore resource, String what) {
-        LOG.warnf(
-                "Restore %s in %s is deleted: %s",
+        LOG.warn(
+                "Restore {} in {} is deleted: {}",
                 resource.getMetadata().getName(), resource.getMetadata().getNamespace(), what);
         writeEvent(resource, EventWriter.Type.Warning, SnapshotReason.LeftBehind, what);
     }
