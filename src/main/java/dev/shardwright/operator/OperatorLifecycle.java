@@ -1,5 +1,6 @@
 package dev.shardwright.operator;
 
+import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.reconcile.ControllerStop;
@@ -17,6 +18,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,7 +102,10 @@ public class OperatorLifecycle {
 
     private synchronized void startReconciles() {
         if (!stopping) {
-            controllers().forEach(Controller::startEventProcessing);
+            // Clusters first. Otherwise each other resource would wait for its cluster, and move it forward in the queue.
+            controllers().stream()
+                    .sorted(Comparator.comparing(any -> !(any.getReconciler() instanceof ElasticClusterReconciler)))
+                    .forEach(Controller::startEventProcessing);
         }
     }
 
