@@ -88,8 +88,6 @@ class WatchedObjectTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         work.run();
-        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-        System.out.println("ALLOC " + bytes);
-        return bytes;
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }
