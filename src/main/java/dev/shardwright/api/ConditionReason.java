@@ -326,7 +326,7 @@ public enum ConditionReason implements Reason {
             CredentialsValid,
             "False",
             "the Secret `<cluster>-ca` is missing or damaged: no certificate can be renewed",
-            "restore it from your backup. The cluster works until the [certificates](users-and-certificates.md#the-clusters-authorities)"
+            "restore it from your backup. The cluster works until the [certificates](certificates.md#the-clusters-authorities)"
                     + " expire"),
     AuthorityExpired(
             CredentialsValid,
@@ -361,7 +361,7 @@ public enum ConditionReason implements Reason {
             "False",
             "your HTTP certificate or one of its issuers expires in 30 days, or in a tenth of its lifetime if that is"
                     + " less. This blocks no change",
-            "renew it, or [change to the operator's](users-and-certificates.md#change-to-the-operators-certificate)"),
+            "renew it, or [change to the operator's](certificates.md#change-to-the-operators-certificate)"),
     TrustSecretUnusable(
             CredentialsValid,
             "False",
@@ -392,7 +392,7 @@ public enum ConditionReason implements Reason {
             CredentialsValid,
             "False",
             "a role of `auth` does not exist, or Elasticsearch ignores its definition or cannot use it",
-            "define or correct [the role](users-and-certificates.md#roles-that-do-not-work) that the message names"),
+            "define or correct [the role](users.md#roles-that-do-not-work) that the message names"),
 
     DisksFillUp(
             CapacityAtRisk,

@@ -93,7 +93,7 @@ public final class ChildObjects {
             planned(
                     Secret.class,
                     CLUSTER + "-...",
-                    "Users, certificates and secure settings: see [Secrets and users](users-and-certificates.md#secrets-and-users)"));
+                    "Users, certificates and secure settings: see [Secrets and users](users.md#secrets-and-users)"));
 
     private ChildObjects() {}
 
