@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
@@ -65,10 +66,24 @@ public final class DeferredProperties extends BeanDeserializerModifier {
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            return find(context).deserialize(parser, context);
+        }
+
+        @Override
+        public Object getNullValue(DeserializationContext context) throws JsonMappingException {
+            return find(context).getNullValue(context);
+        }
+
+        @Override
+        public Object getEmptyValue(DeserializationContext context) throws JsonMappingException {
+            return find(context).getEmptyValue(context);
+        }
+
+        private JsonDeserializer<Object> find(DeserializationContext context) throws JsonMappingException {
             if (found == null) {
                 found = context.findContextualValueDeserializer(property.getType(), property);
             }
-            return found.deserialize(parser, context);
+            return found;
         }
     }
 }
