@@ -1,23 +1,29 @@
 package dev.shardwright.kubernetes.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Finds resources in a cache by a key. A scan for each resource would make the work quadratic in their number. */
+/**
+ * Finds resources in a cache by a key. A scan for each resource would make the work quadratic in their number. It replaces
+ * the indices of the informer, from which a resource is missing for a moment during each of its updates.
+ */
 public final class CacheIndex<R extends HasMetadata> {
     /** A resource with this key is found with every key. */
     public static final String EVERY_KEY = "*";
 
     private final IndexerResourceCache<R> cache;
-    private final String name;
+    private final Function<R, List<String>> keys;
+    private final Map<String, Set<ResourceID>> byKey = new HashMap<>();
+    private final Map<ResourceID, List<String>> indexed = new HashMap<>();
 
     /**
      * Adds an index to a cache that has not started yet.
@@ -26,13 +32,13 @@ public final class CacheIndex<R extends HasMetadata> {
      */
     public CacheIndex(IndexerResourceCache<R> cache, String name, Function<R, List<String>> keys) {
         this.cache = cache;
-        this.name = name;
-        cache.addIndexer(name, resource -> keysOrEvery(keys, resource));
-    }
-
-    /** The resources in a namespace. Each informer has this index. */
-    public static <R extends HasMetadata> Stream<R> inNamespace(IndexerResourceCache<R> cache, String namespace) {
-        return cache.byIndex(Cache.NAMESPACE_INDEX, namespace).stream();
+        this.keys = keys;
+        // The informer calls this after each change of its store and before the event: with the old version, then the new.
+        cache.addIndexer(name, resource -> {
+            ResourceID id = ResourceID.fromResource(resource);
+            update(id, cache.get(id).isPresent() ? keysOf(resource) : List.of());
+            return List.of();
+        });
     }
 
     /** A key for a reference to another resource. */
@@ -40,20 +46,30 @@ public final class CacheIndex<R extends HasMetadata> {
         return resource.getNamespace().orElse("") + "/" + resource.getName();
     }
 
-    /** The resources with one of these keys; none while the cache does not run. */
-    public List<R> find(List<String> keys) {
-        if (cache instanceof AbstractEventSource<?, ?> source && !source.isRunning()) {
-            return List.of();
+    /** The resources with one of these keys. */
+    public List<R> find(List<String> wanted) {
+        return ids(wanted).stream().flatMap(id -> cache.get(id).stream()).toList();
+    }
+
+    private synchronized Set<ResourceID> ids(List<String> wanted) {
+        Set<ResourceID> found = new LinkedHashSet<>(byKey.getOrDefault(EVERY_KEY, Set.of()));
+        wanted.forEach(key -> found.addAll(byKey.getOrDefault(key, Set.of())));
+        return found;
+    }
+
+    private synchronized void update(ResourceID id, List<String> now) {
+        List<String> before = now.isEmpty() ? indexed.remove(id) : indexed.put(id, now);
+        for (String key : Objects.requireNonNullElse(before, List.<String>of())) {
+            byKey.computeIfPresent(key, (same, ids) -> {
+                ids.remove(id);
+                return ids.isEmpty() ? null : ids;
+            });
         }
-        Map<String, R> byUid = new LinkedHashMap<>();
-        Stream.concat(keys.stream(), Stream.of(EVERY_KEY))
-                .flatMap(key -> cache.byIndex(name, key).stream())
-                .forEach(resource -> byUid.put(resource.getMetadata().getUid(), resource));
-        return List.copyOf(byUid.values());
+        now.forEach(key -> byKey.computeIfAbsent(key, first -> new HashSet<>(2)).add(id));
     }
 
     /** An exception would stop the informer, and with it the operator, because of one resource that cannot be read. */
-    private static <R> List<String> keysOrEvery(Function<R, List<String>> keys, R resource) {
+    private List<String> keysOf(R resource) {
         try {
             return keys.apply(resource);
         } catch (RuntimeException e) {

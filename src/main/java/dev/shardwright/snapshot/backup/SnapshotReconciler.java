@@ -6,7 +6,6 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
-import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.snapshot.steps.OwnObjects;
@@ -54,14 +53,15 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
     public List<EventSource<?, Snapshot>> prepareEventSources(EventSourceContext<Snapshot> context) {
         InformerEventSource<SnapshotRepository, Snapshot> repositories = new InformerEventSource<>(
                 InformerConfigurations.on(SnapshotRepository.class, Snapshot.class)
-                        .withSecondaryToPrimaryMapper(repository -> CacheIndex.inNamespace(context.getPrimaryCache(), repository.getMetadata().getNamespace())
+                        .withSecondaryToPrimaryMapper(repository -> context.getPrimaryCache()
+                                .list(repository.getMetadata().getNamespace())
                                 .filter(snapshot -> isIn(snapshot, repository))
                                 .map(ResourceID::fromResource)
                                 .collect(Collectors.toSet()))
                         .build(),
                 context);
         references = new KubernetesSnapshotReferences(client, link, repositories);
-        presence = new PresenceCheck(namespace -> CacheIndex.inNamespace(context.getPrimaryCache(), namespace));
+        presence = new PresenceCheck(namespace -> context.getPrimaryCache().list(namespace));
         return List.of(signal, repositories);
     }
 

@@ -9,7 +9,6 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
-import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.status.EventWriter;
@@ -104,7 +103,8 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
     }
 
     private static Set<ResourceID> affectedRestores(HasMetadata secondary, EventSourceContext<Restore> context) {
-        return CacheIndex.inNamespace(context.getPrimaryCache(), secondary.getMetadata().getNamespace())
+        return context.getPrimaryCache()
+                .list(secondary.getMetadata().getNamespace())
                 .filter(restore -> !restore.hasFinished()
                                 && (!(secondary instanceof Snapshot) || reads(restore, secondary)))
                 .map(ResourceID::fromResource)

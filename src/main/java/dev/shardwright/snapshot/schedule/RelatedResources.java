@@ -160,7 +160,7 @@ final class RelatedResources {
     private static <T extends HasMetadata> List<T> all(
             InformerEventSource<T, SnapshotSchedule> source, SnapshotSchedule schedule) {
         return Stream.concat(
-                        CacheIndex.inNamespace(source, schedule.getMetadata().getNamespace())
+                        source.list(schedule.getMetadata().getNamespace(), object -> true)
                                 .map(ResourceID::fromResource),
                         source.getSecondaryResources(schedule).stream().map(ResourceID::fromResource))
                 .distinct()
