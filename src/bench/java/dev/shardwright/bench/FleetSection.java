@@ -30,11 +30,13 @@ final class FleetSection implements Section {
 
     @Override
     public String title() {
+        int nodes = BenchSetting.FLEET_NODES.number();
         return String.format(
                 Locale.ROOT,
-                "%,d green clusters of %d simulated nodes, each with a repository, a schedule and a user",
+                "%,d green clusters of %d simulated %s, each with a repository, a schedule and a user",
                 clusters,
-                BenchSetting.FLEET_NODES.number());
+                nodes,
+                nodes == 1 ? "node" : "nodes");
     }
 
     @Override
