@@ -8,8 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.regex.Pattern;
 
 /** The operator's own HTTP port: health and metrics. */
 record OperatorEndpoint(String host, int port) {
@@ -18,8 +16,6 @@ record OperatorEndpoint(String host, int port) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
-    private static final Pattern RECONCILES = Pattern.compile(
-            "^operator_sdk_reconciliations_success_total\\{.*kind=\"ElasticCluster\".*} (\\S+)$", Pattern.MULTILINE);
 
     /** The endpoint of a pod. This host can reach the pod addresses. */
     static OperatorEndpoint of(String address) {
@@ -30,31 +26,11 @@ record OperatorEndpoint(String host, int port) {
         return get("/q/health/ready").isPresent();
     }
 
-    /**
-     * The number of clusters that this process has reconciled. All clusters are in its queue from the start, so each
-     * cluster is reconciled once before any is reconciled twice.
-     */
-    long clustersSeen() {
-        return get("/q/metrics").stream()
-                .flatMap(text -> RECONCILES.matcher(text).results())
-                .mapToLong(match -> (long) Double.parseDouble(match.group(1)))
-                .sum();
-    }
-
     /** Reads the metrics of Elasticsearch, as Prometheus does. Fails unless they have a node of this namespace. */
     void scrape(String namespace) {
         Waiting.until("the metrics of the nodes", Duration.ofMinutes(1), () -> "", () -> get("/metrics").stream()
                 .flatMap(String::lines)
                 .anyMatch(line -> line.startsWith("elasticsearch_indices_docs{") && line.contains(namespace)));
-    }
-
-    /** The heap after the last full collection, in bytes. */
-    OptionalDouble liveHeap() {
-        return get("/q/metrics").stream()
-                .flatMap(String::lines)
-                .filter(line -> line.startsWith("jvm_gc_live_data_size_bytes"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                .findFirst();
     }
 
     /** Returns the body, or empty if the request fails or the status is not 200. */

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** A process of the operator. The pods of the local Kubernetes run as processes on this host. */
@@ -61,23 +60,10 @@ record OperatorProcess(long pid) {
         return number("VmHWM") * KIBI_IN_MEGA;
     }
 
-    /** The number of platform threads, including those of the Java runtime. */
-    int threads() {
-        return (int) number("Threads");
-    }
-
     /** Processor time used so far, in seconds. */
     double cpu() {
         String[] stat = stat();
         return (Long.parseLong(stat[USER_TIME]) + Long.parseLong(stat[SYSTEM_TIME])) / TICKS_PER_SECOND;
-    }
-
-    /** The same for some of its threads. */
-    double cpu(Set<Long> threads) {
-        return threads.stream()
-                .map(thread -> read("/proc/" + pid + "/task/" + thread + "/schedstat"))
-                .mapToDouble(line -> Long.parseLong(line.split(" ", -1)[0]) / 1e9)
-                .sum();
     }
 
     /** The start time of the process. */
