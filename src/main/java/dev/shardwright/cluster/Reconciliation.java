@@ -89,7 +89,7 @@ public final class Reconciliation {
             return Optional.of(SOON);
         }
         if (result.isTooEarly()) {
-            return Optional.empty();
+            return result.untilFirstTimeoutCounts();
         }
         Optional<Duration> status = reporting.publish(result, state.statusPace());
         return Stream.of(state.requeues().after(result), disks.filter(Duration::isPositive), background, status)

@@ -22,6 +22,7 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeAttributes;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
@@ -104,16 +105,31 @@ public record ReconcileResult(
     }
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started
-     * and Elasticsearch was not asked yet.
+     * and Elasticsearch has not answered yet.
      */
     public boolean isTooEarly() {
-        return seen.elasticsearch().equals(ElasticsearchFacts.NONE)
+        return (seen.elasticsearch().equals(ElasticsearchFacts.NONE) || untilFirstTimeoutCounts().isPresent())
                 && cluster.getStatus() != null
                 && cluster.getStatus().wasWritten()
                 && !seen.statefulSets().isEmpty()
                 && plan.bootstrap().state() == BootstrapStatus.State.Complete
                 && plan.problems().stream().allMatch(p -> p.reason() == ConditionReason.CheckingUpgrade)
                 && failures.isEmpty();
+    }
+
+    /**
+     * The time until the status reports that no poll of this process was answered in time; empty if it does already. An
+     * operator that starts is busy, so the cause can be its own, and the cluster gets as long as for any short outage.
+     */
+    public Optional<Duration> untilFirstTimeoutCounts() {
+        ElasticsearchFacts facts = seen.elasticsearch();
+        if (facts.known().isPresent()) {
+            return Optional.empty();
+        }
+        return facts.pollFailure()
+                .filter(failure -> failure.problem() == FailureKind.TIMED_OUT)
+                .map(failure -> Duration.between(now, failure.since().plus(UsableFacts.SHORT_OUTAGE)))
+                .filter(Duration::isPositive);
     }
 
     /** Whether a pool gets another size than the recorded one. The next reconcile applies it after it was recorded. */

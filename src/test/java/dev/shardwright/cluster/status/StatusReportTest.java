@@ -305,8 +305,13 @@ class StatusReportTest {
         assertThat(report(cluster, World.settled(cluster), NOW, List.of()).isTooEarly())
                 .isFalse();
         for (FailureKind problem : FailureKind.values()) {
-            assertThat(report(cluster, World.settled(cluster).facts(Fixtures.failedPoll(problem)), NOW, List.of())
-                            .isTooEarly())
+            World failed = World.settled(cluster)
+                    .facts(new ElasticsearchFacts(
+                            Optional.empty(), Optional.of(new ElasticsearchFacts.PollFailure(problem, "no", NOW, NOW))));
+            assertThat(report(cluster, failed, NOW, List.of()).isTooEarly())
+                    .as("only a timeout can come from the load of the start")
+                    .isEqualTo(problem == FailureKind.TIMED_OUT);
+            assertThat(report(cluster, failed, NOW.plusSeconds(15), List.of()).isTooEarly())
                     .isFalse();
         }
         ElasticCluster fresh = Fixtures.cluster();
