@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** The desired state. */
+/** The desired state of an ElasticCluster. */
 @JsonClassDescription("The desired state of the cluster.")
 @ValidationRule(
         value = "self.nodePools.exists(p, 'master' in p.roles && !('voting_only' in p.roles) && "
@@ -204,7 +204,7 @@ public record ElasticClusterSpec(
         return nodePools.stream().filter(p -> p.name().equals(name)).findFirst();
     }
 
-    /** The same with other settings of the HTTP port. */
+    /** A copy of this spec with other settings of the HTTP port. */
     public ElasticClusterSpec withHttp(Http other) {
         return ElasticClusterSpecBuilder.builder(this).http(other).build();
     }
@@ -251,9 +251,9 @@ public record ElasticClusterSpec(
 
     /** What happens to the volumes when the resource is deleted. */
     public enum VolumeRetention {
-        /** They are kept, and a resource with the same name adopts them. */
+        /** The volume claims are kept, and a resource with the same name adopts them. */
         Retain,
-        /** They are deleted with the resource. */
+        /** The volume claims are deleted with the resource. */
         Delete
     }
 }

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 
-/** The observed state. */
+/** The observed state of an ElasticCluster. */
 @JsonClassDescription("The observed state. Set by the operator; do not edit.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ElasticClusterStatus(

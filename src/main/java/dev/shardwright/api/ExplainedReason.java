@@ -7,10 +7,10 @@ public interface ExplainedReason extends Reason {
 
     Urgency urgency();
 
-    /** What it means. */
+    /** What the reason means. */
     String meaning();
 
-    /** What to do. */
+    /** What a user can do about the reason. */
     String help();
 
     /** Whether waiting does not help. */

@@ -52,7 +52,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return Math.ceilDiv(bytes, part.bytes);
     }
 
-    /** The same size as a Kubernetes quantity, for example 2T or 500Gi. */
+    /** This size as a Kubernetes quantity, for example 2T or 500Gi. */
     public String quantity() {
         String decimal = quantity(1000, "");
         String binary = quantity(1024, "i");
@@ -79,7 +79,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return Long.compare(bytes, other.bytes);
     }
 
-    /** For people: 2.16 TB. */
+    /** The size as people read it, for example 2.16 TB. */
     @Override
     public String toString() {
         BigDecimal value = BigDecimal.valueOf(bytes);

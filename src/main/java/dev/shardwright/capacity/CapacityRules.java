@@ -26,7 +26,7 @@ public final class CapacityRules {
     /** With fewer data nodes, they are the master nodes too. */
     public static final int NODES_WITH_DEDICATED_MASTERS = 4;
 
-    /** One of them can be lost, and the others still elect a master. */
+    /** With this number of master nodes, one can be lost, and the others still elect a master. */
     public static final int MASTER_NODES = 3;
 
     private CapacityRules() {}

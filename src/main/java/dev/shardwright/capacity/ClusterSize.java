@@ -33,12 +33,12 @@ public record ClusterSize(NodeCount nodeCount, ByteSize nodeDisk, NodeMemory nod
         return diskUsage(dataNodes());
     }
 
-    /** The same when one data node is lost and the others have its data. */
+    /** How full the disks are, in percent, when one data node is lost and the others have its data. */
     public double diskUsageWithOneNodeLost() {
         return diskUsage(dataNodes() - 1);
     }
 
-    /** Rounded up. */
+    /** The number of shards on each data node, rounded up. */
     public long shardsPerNode() {
         return Math.ceilDiv(indices.shards(), dataNodes());
     }

@@ -101,7 +101,9 @@ public record DiskHistory(List<Sample> samples) {
         return Optional.empty();
     }
 
-    /** Empty if the disks were not read on that day. */
+    /**
+     * The average disk space that was used in the day before this time; empty if the disks were not read on that day.
+     */
     private OptionalDouble usedInDayBefore(Instant end) {
         Instant begin = end.minus(Duration.ofDays(1));
         return samples.stream()

@@ -22,7 +22,7 @@ public record IndexLayout(long count, ByteSize size, long primaries, int replica
         return 1 + replicas;
     }
 
-    /** All data, with replicas. */
+    /** The size of all data, including replicas. */
     public ByteSize stored() {
         return size.times(count).times(copies());
     }
@@ -36,7 +36,7 @@ public record IndexLayout(long count, ByteSize size, long primaries, int replica
         return primaries * copies();
     }
 
-    /** All shards, with replicas. */
+    /** The number of all shards, including replicas. */
     public long shards() {
         return count * shardsPerIndex();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * @param rule why there cannot be fewer
  */
 public record NodeCount(long nodes, Rule rule) {
-    /** What requires data nodes. */
+    /** The rules that each require a number of data nodes. */
     public enum Rule {
         /** The data fits on the disks, also when one node is lost. */
         DiskSpace,

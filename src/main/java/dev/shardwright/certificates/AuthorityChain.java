@@ -19,7 +19,7 @@ public record AuthorityChain(List<X509Certificate> certificates) {
         return new AuthorityChain(Pem.certificates(pem));
     }
 
-    /** When the first of them expires. */
+    /** When the first certificate of the chain expires. */
     public Instant ends() {
         return certificates.stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())

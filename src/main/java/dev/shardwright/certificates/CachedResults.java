@@ -16,7 +16,10 @@ import java.util.function.Supplier;
  * @param <T> the type of the result
  */
 final class CachedResults<T> {
-    /** More than one reconcile of a cluster needs, also while its authorities are being replaced. */
+    /**
+     * The number of cached results. It is more than one reconcile of a cluster needs, also while its authorities are
+     * being replaced.
+     */
     private static final int MOST = 16;
 
     private final Map<ByteBuffer, T> byDigest = new LinkedHashMap<>(MOST, 0.75f, true) {

@@ -44,7 +44,9 @@ public record CertificateAuthority(String certificatePem, String privateKeyPem, 
                 certificate, Pem.block("PRIVATE KEY", keys.getPrivate().getEncoded()));
     }
 
-    /** Reads an authority. Empty if a text or the certificate is not valid, or if the key does not match. */
+    /**
+     * Reads an authority. The result is empty if a text or the certificate is not valid, or if the key does not match.
+     */
     public static Optional<CertificateAuthority> parse(String certificatePem, String privateKeyPem) {
         Optional<X509Certificate> certificate = Pem.certificate(certificatePem);
         Optional<PrivateKey> key = Pem.privateKey(privateKeyPem);

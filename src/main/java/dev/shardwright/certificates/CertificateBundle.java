@@ -16,7 +16,7 @@ public final class CertificateBundle {
 
     /**
      * Each certificate in PEM format, encoded again, so that nothing else of the text is passed on, such as a private
-     * key. Empty if one of them cannot be read.
+     * key. The result is empty if one of them cannot be read.
      */
     public static List<String> split(String text) {
         return read(text).stream().map(Pem::of).toList();
@@ -24,7 +24,7 @@ public final class CertificateBundle {
 
     /**
      * Why no certificate in the text is an authority that is valid now. A self-signed certificate is its own authority.
-     * Empty if there is one, or if the text has no certificate.
+     * The result is empty if there is one, or if the text has no certificate.
      */
     public static Optional<String> whyNoAuthority(String text, Instant now) {
         List<Optional<String>> defects =

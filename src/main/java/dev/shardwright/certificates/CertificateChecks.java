@@ -24,7 +24,7 @@ public final class CertificateChecks {
     private final CachedResults<Optional<String>> roots = new CachedResults<>();
     private final Supplier<List<X509Certificate>> publicRoots;
 
-    /** With the public roots of the Java runtime. */
+    /** Creates checks that trust the public roots of the Java runtime. */
     public CertificateChecks() {
         this.publicRoots = PublicRoots::all;
     }
@@ -33,14 +33,19 @@ public final class CertificateChecks {
         this.publicRoots = () -> Pem.certificates(publicRootsPem);
     }
 
-    /** See {@link CertificateAuthority#create}. The result needs no check when it is read again. */
+    /**
+     * Creates an authority with {@link CertificateAuthority#create}. The result needs no check when it is read again.
+     */
     public CertificateAuthority createAuthority(String commonName, Instant now, Duration validity) {
         CertificateAuthority authority = CertificateAuthority.create(commonName, now, validity);
         authorities.put(true, authority.certificatePem(), authority.privateKeyPem());
         return authority;
     }
 
-    /** See {@link CertificateAuthority#issue}. Its key and signature need no check when they are read again. */
+    /**
+     * Issues a certificate with {@link CertificateAuthority#issue}. Its key and signature need no check when they are
+     * read again.
+     */
     public IssuedCertificate issue(CertificateAuthority authority, LeafRequest names, Instant now, Duration validity) {
         IssuedCertificate leaf = authority.issue(names, now, validity);
         issued.put(true, authority.certificatePem(), leaf.certificatePem());
@@ -48,12 +53,12 @@ public final class CertificateChecks {
         return leaf;
     }
 
-    /** See {@link CertificateInfo#parse}. */
+    /** The cached result of {@link CertificateInfo#parse}. */
     public Optional<CertificateInfo> info(String pem) {
         return infos.of(() -> CertificateInfo.parse(pem), pem);
     }
 
-    /** See {@link CertificateAuthority#parse}. */
+    /** The result of {@link CertificateAuthority#parse}, whose check is cached. */
     public Optional<CertificateAuthority> authority(String certificatePem, String privateKeyPem) {
         boolean usable = authorities.of(
                 () -> CertificateAuthority.parse(certificatePem, privateKeyPem).isPresent(),
@@ -62,7 +67,7 @@ public final class CertificateChecks {
         return usable ? Optional.of(new CertificateAuthority(certificatePem, privateKeyPem)) : Optional.empty();
     }
 
-    /** See {@link CertificateAuthority#hasIssued}. */
+    /** The cached result of {@link CertificateAuthority#hasIssued}. */
     public boolean hasIssued(CertificateAuthority authority, String leafPem) {
         return issued.of(() -> authority.hasIssued(leafPem), authority.certificatePem(), leafPem);
     }
@@ -74,7 +79,7 @@ public final class CertificateChecks {
                 .orElse(true);
     }
 
-    /** See {@link SuppliedCertificate#of}. */
+    /** The cached result of {@link SuppliedCertificate#of}. */
     public SuppliedCertificate supplied(
             Optional<String> chainPem, Optional<String> keyPem, Optional<String> authorityPem) {
         if (chainPem.isEmpty() || keyPem.isEmpty()) {
@@ -87,7 +92,7 @@ public final class CertificateChecks {
                 authorityPem.map(pem -> "given:" + pem).orElse("none"));
     }
 
-    /** See {@link SuppliedAuthority#of}. */
+    /** The cached result of {@link SuppliedAuthority#of}. */
     public SuppliedAuthority suppliedAuthority(
             Optional<String> chainPem, Optional<String> keyPem, Optional<String> issuersPem) {
         return suppliedAuthorities.of(
@@ -102,18 +107,18 @@ public final class CertificateChecks {
         return chains.of(() -> AuthorityChain.of(authority.withIssuers()), authority.withIssuers());
     }
 
-    /** See {@link ServerChain#of(String, String)}. */
+    /** The cached result of {@link ServerChain#of(String, String)}. */
     public ServerChain server(String presentedPem, String trustedPem) {
         return servers.of(() -> ServerChain.of(presentedPem, trustedPem), presentedPem, trustedPem);
     }
 
-    /** See {@link ServerChain#ofAuthority}. */
+    /** The cached result of {@link ServerChain#ofAuthority}. */
     public ServerChain serversOf(CertificateAuthority authority, String trustedPem) {
         String chain = authority.withIssuers();
         return servers.of(() -> ServerChain.ofAuthority(chain, trustedPem), "authority", chain, trustedPem);
     }
 
-    /** See {@link ServerChain#missingRoot}. */
+    /** The cached result of {@link ServerChain#missingRoot}. */
     public Optional<String> missingRoot(String presentedPem, String trustedPem) {
         return roots.of(
                 () -> ServerChain.missingRoot(presentedPem, trustedPem, publicRoots.get()), presentedPem, trustedPem);

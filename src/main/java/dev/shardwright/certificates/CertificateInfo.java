@@ -33,7 +33,7 @@ public record CertificateInfo(
     private static final int IP = 7;
     private static final Pattern COMMON_NAME = Pattern.compile("(?:^|(?<!\\\\),)CN=([-*.A-Za-z0-9_]+)(?=,|$)");
 
-    /** Reads the first certificate in a PEM text. Empty if there is none or the text is not valid. */
+    /** Reads the first certificate in a PEM text. The result is empty if there is none or the text is not valid. */
     public static Optional<CertificateInfo> parse(String pem) {
         return Pem.certificate(pem).flatMap(CertificateInfo::of);
     }

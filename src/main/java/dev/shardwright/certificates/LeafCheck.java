@@ -17,9 +17,9 @@ public final class LeafCheck {
         UNREADABLE,
         /** The key does not match the certificate. */
         KEY_MISMATCH,
-        /** Another authority signed it. */
+        /** Another authority signed the certificate. */
         OTHER_AUTHORITY,
-        /** It has other names than required. */
+        /** The certificate has other names than required. */
         NAMES_CHANGED,
         /** Less than one third of its lifetime is left. */
         EXPIRES_SOON

@@ -46,7 +46,7 @@ public record LeafRequest(String commonName, List<String> dnsNames, List<String>
         BOTH
     }
 
-    /** For servers and clients: a node is a server, and a client of other nodes. */
+    /** Requests a certificate for servers and clients: a node is a server, and a client of other nodes. */
     public LeafRequest(String commonName, List<String> dnsNames, List<String> ipAddresses) {
         this(commonName, dnsNames, ipAddresses, Usage.BOTH);
     }

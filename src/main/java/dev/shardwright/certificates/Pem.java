@@ -37,7 +37,7 @@ final class Pem {
         }
     }
 
-    /** All certificates in the text, in their order. Empty if a part of the text is not valid. */
+    /** All certificates in the text, in their order. The result is empty if a part of the text is not valid. */
     static List<X509Certificate> certificates(String pem) {
         JcaX509CertificateConverter converter = new JcaX509CertificateConverter();
         List<X509Certificate> found = new ArrayList<>();

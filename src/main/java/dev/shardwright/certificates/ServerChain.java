@@ -19,7 +19,7 @@ public record ServerChain(List<X509Certificate> path, End end, Optional<String> 
     /** Clients have such a limit too. It keeps the work for a user's text small. */
     private static final int LONGEST = 10;
 
-    /** Where the way ends. */
+    /** Where the path from the server's certificate to its issuers ends. */
     public enum End {
         TRUSTED_ROOT,
         TRUSTED_INTERMEDIATE,
@@ -42,7 +42,7 @@ public record ServerChain(List<X509Certificate> path, End end, Optional<String> 
         return of(Pem.certificates(presentedPem), Pem.certificates(trustedPem), true);
     }
 
-    /** The same for all servers that get their certificate from the first authority in the text. */
+    /** The chain of all servers that get their certificate from the first authority in the text. */
     static ServerChain ofAuthority(String chainPem, String trustedPem) {
         return of(Pem.certificates(chainPem), Pem.certificates(trustedPem), false);
     }
@@ -109,7 +109,7 @@ public record ServerChain(List<X509Certificate> path, End end, Optional<String> 
                 .orElseThrow();
     }
 
-    /** Empty if a strict client accepts the server under the names of its certificate. */
+    /** Why a strict client refuses the server under the names of its certificate; empty if it accepts it. */
     public Optional<Flaw> flaw(Instant now) {
         String issuer = ChainDefects.shown(path.getLast().getIssuerX500Principal());
         if (end == End.NOT_TRUSTED) {

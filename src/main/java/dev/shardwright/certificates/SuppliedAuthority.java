@@ -14,7 +14,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 public sealed interface SuppliedAuthority {
 
     /**
-     * It can.
+     * The authority can sign certificates.
      *
      * @param certificatePem the certificate of the authority itself
      * @param chainPem this certificate and those of its issuers, as far as the user has provided them

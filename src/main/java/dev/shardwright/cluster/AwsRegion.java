@@ -32,8 +32,8 @@ final class AwsRegion {
     private AwsRegion() {}
 
     /**
-     * The cluster with the region in each pool that gets a new revision anyway. A pool that has a revision of an earlier
-     * operator version, which did not set the region, keeps it, because its nodes must not restart.
+     * The cluster with the region in each pool that gets a new revision anyway. A pool that has a revision from a
+     * release up to 5b8961f7, which did not set the region, keeps it, because its nodes must not restart.
      */
     static ElasticCluster addTo(ElasticCluster cluster, S3Location s3, Observation seen) {
         List<Map<String, Object>> env = variables(cluster, s3, seen);

@@ -32,7 +32,7 @@ final class ClusterReferences {
         restores = new RunningRestores(context);
     }
 
-    /** They can have 1 MB, and need much more as objects. */
+    /** Removes the bodies from a ClusterContent. They can have 1 MB, and need much more memory as objects. */
     private static void removeBodies(ClusterContent content) {
         if (content.getSpec() != null) {
             content.setSpec(ClusterContentSpecBuilder.builder()
@@ -46,7 +46,7 @@ final class ClusterReferences {
                 repositories.source(), kibanas.source(), lifecycles.source(), contents.source(), restores.source());
     }
 
-    /** By priority. */
+    /** The repositories of a cluster, in the order of their priority. */
     List<SnapshotRepository> repositories(ElasticCluster cluster) {
         return ClusterResources.ranked(repositories.of(cluster));
     }
@@ -63,7 +63,10 @@ final class ClusterReferences {
         return restores.anyIn(cluster);
     }
 
-    /** One that is being deleted counts, because its objects may have to be removed. */
+    /**
+     * Whether a cluster has a ClusterContent. One that is being deleted counts, because its objects may have to be
+     * removed.
+     */
     boolean hasContents(ElasticCluster cluster) {
         return !contents.of(cluster).isEmpty();
     }

@@ -31,7 +31,7 @@ public record EffectiveSpec(ElasticCluster cluster) {
     /** The part of the effective spec that does not depend on credentials. */
     public record Draft(ElasticCluster cluster, NodeIdentities identities) {
 
-        /** With the addresses of the load balancers. Only the HTTP certificate gets them. */
+        /** The cluster with the addresses of its load balancers. Only the HTTP certificate gets them. */
         public ElasticCluster forCertificates(Function<String, Optional<Service>> services) {
             return LoadBalancerNames.addTo(cluster, services);
         }

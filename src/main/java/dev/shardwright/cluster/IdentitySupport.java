@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Which identities the nodes of a cluster can use. A repository with another one changes no pod and no keystore.
  *
  * @param version the version in the spec
- * @param hasWebIdentity whether the pods have the token for a web identity already. Earlier operator versions added it in
+ * @param hasWebIdentity whether the pods have the token for a web identity already. Releases up to 5b8961f7 added it in
  *     7.17 too, where nodes then use the role of their host. Such backups continue, and no node restarts to remove it
  */
 public record IdentitySupport(String version, boolean hasWebIdentity) {

@@ -50,7 +50,7 @@ public record NodeIdentities(List<SnapshotRepository> repositories) {
                 .filter(c -> c.type() == S3Credentials.Type.WebIdentity || c.type() == S3Credentials.Type.PodIdentity);
     }
 
-    /** The same for Azure. */
+    /** The Azure identity that a repository needs for the pods of its cluster; empty if it needs none. */
     public static Optional<AzureIdentity> azure(SnapshotRepository repository) {
         if (repository.getSpec().clusterRef() == null) {
             return Optional.empty();

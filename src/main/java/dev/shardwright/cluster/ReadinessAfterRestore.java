@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 
 /**
- * Which pods become unready after a restore of the global state. A master of some versions then closes the readiness ports
- * of all nodes. New pods of these versions have another probe, but those of an earlier operator version do not.
+ * Which pods become unready after a restore of the global state. A master of some versions then closes the readiness
+ * ports of all nodes. New pods of these versions have another probe, but those from releases up to 5b8961f7 do not.
  */
 public final class ReadinessAfterRestore {
     private ReadinessAfterRestore() {}

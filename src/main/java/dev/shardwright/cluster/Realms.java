@@ -39,7 +39,7 @@ public final class Realms {
             Map<String, Optional<RoleState>> roleStates,
             Optional<String> accountsVersion) {}
 
-    /** Empty if the cluster does not exist, has no StatefulSet, or was not reconciled yet. */
+    /** The realm of a cluster; empty if the cluster does not exist, has no StatefulSet, or was not reconciled yet. */
     public Optional<Realm> find(ResourceID cluster) {
         return Optional.ofNullable(realms.get(cluster));
     }

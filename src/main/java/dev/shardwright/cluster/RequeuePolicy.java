@@ -83,7 +83,9 @@ final class RequeuePolicy {
                 || isJoining(report);
     }
 
-    /** This ends when there are newer facts, even if they are equal. No event reports that. */
+    /**
+     * Whether a node is joining. This ends when there are newer facts, even if they are equal. No event reports that.
+     */
     private static boolean isJoining(ReconcileResult report) {
         return report.plan().nodes().stream().anyMatch(n -> n.state() == NodeCondition.State.Joining);
     }

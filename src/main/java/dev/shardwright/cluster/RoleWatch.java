@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Asks Elasticsearch in the background whether the roles of a spec work: after they have changed, and then seldom. Only
- * those that do not work are asked for often, so that the warning ends soon, and those that end with a license.
+ * Asks Elasticsearch in the background whether the roles of a spec work: after they have changed, and then seldom. It
+ * often asks only for those that do not work, so that the warning ends soon, and for those that end with a license.
  */
 final class RoleWatch {
     /** The longest time until nodes have loaded a changed file. */

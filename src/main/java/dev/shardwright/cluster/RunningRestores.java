@@ -46,7 +46,10 @@ final class RunningRestores {
         return restore.runs() ? Optional.ofNullable(restore.getStatus().cluster()) : Optional.empty();
     }
 
-    /** Also for a Restore that has ended, because its end must cause a reconcile of the cluster. */
+    /**
+     * The cluster of a Restore. A Restore that has ended has one too, because its end must cause a reconcile of the
+     * cluster.
+     */
     private static Set<ResourceID> cluster(Restore restore) {
         return Optional.ofNullable(restore.getStatus()).map(RestoreStatus::cluster).stream()
                 .map(name -> new ResourceID(name, restore.getMetadata().getNamespace()))

@@ -16,7 +16,7 @@ import java.util.Map;
 final class UnreadyWatch {
     private Map<String, Instant> last = Map.of();
 
-    /** The times by node. */
+    /** Since when each node has been a member whose pod is not ready. */
     Map<String, Instant> of(Observation seen, Plan plan, Instant now) {
         Map<String, Instant> before = last;
         boolean shortOutage = seen.elasticsearch().isShortOutage(now, UsableFacts.SHORT_OUTAGE);

@@ -90,7 +90,7 @@ final class ConvertCommand implements Callable<Integer> {
         }
     }
 
-    /** For example {@code 1 Secret, 2 Service}. */
+    /** Counts the objects by kind, for example {@code 1 Secret, 2 Service}. */
     private static String kinds(List<SourceObject> objects) {
         return objects.stream()
                 .collect(Collectors.groupingBy(

@@ -77,7 +77,7 @@ final class ManifestFiles {
         return files.stream().flatMap(file -> file.documents().list().stream()).toList();
     }
 
-    /** The same problem with its place. */
+    /** Turns a problem of a manifest into an error that names its file and line. */
     InvalidInputException located(InvalidManifestException problem) {
         for (InvalidManifestException.Step step : problem.steps()) {
             for (Parsed parsed : files) {

@@ -42,7 +42,7 @@ enum PlanOption {
         this.description = description;
     }
 
-    /** For example {@code -o} and {@code --output}. */
+    /** All names of the option, for example {@code -o} and {@code --output}. */
     List<String> names() {
         return switch (this) {
             case Output -> List.of("-o", flag());
@@ -59,12 +59,12 @@ enum PlanOption {
         return placeholder != null;
     }
 
-    /** For example {@code --node-disk}. */
+    /** The long name of the option, for example {@code --node-disk}. */
     String flag() {
         return "-" + name().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** For example {@code --node-disk 2TB}. */
+    /** The option with a typical value, for example {@code --node-disk 2TB}. */
     String example() {
         return flag() + (hasValue() ? " " + example : "");
     }

@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * @param managed the prices of a managed service; null if there is nothing to compare
  */
 record PriceList(String currency, Prices selfManaged, Prices managed) {
-    /** Always decimal: for YAML, 010 is 8. */
+    /** A number is always read as decimal, although 010 is 8 in YAML. */
     private static final Pattern NUMBER = Pattern.compile("[-+]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]{1,9})?");
 
     private static final int MOST_DIGITS = 100;

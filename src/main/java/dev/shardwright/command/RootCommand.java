@@ -28,7 +28,7 @@ public final class RootCommand {
 
     private RootCommand() {}
 
-    /** Returns the exit code. */
+    /** Runs the command in the arguments, and returns its exit code. */
     public static int run(List<String> arguments, Terminal terminal) {
         return new CommandLine(new RootCommand())
                 .addSubcommand(PlanCommand.spec(terminal))

@@ -19,7 +19,7 @@ record OperatorIdentityRule(List<Use> uses) {
             of(Optional.ofNullable(System.getenv(VARIABLE)).orElse(""));
 
     /**
-     * One use.
+     * One use of the operator's identity.
      *
      * @param origin scheme, host and port of the domain
      */

@@ -19,7 +19,7 @@ record SecretCredentials(Map<String, String> data) {
             + " accessKeyId, secretAccessKey and region";
 
     /**
-     * The credentials.
+     * Reads the credentials from the data of the Secret.
      *
      * @throws IllegalArgumentException if they are not complete or not valid; the message contains no secret
      */

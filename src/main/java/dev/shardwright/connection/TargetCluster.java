@@ -60,7 +60,10 @@ public final class TargetCluster {
         return accepted(ask(request));
     }
 
-    /** The same for an answer that the caller has already. */
+    /**
+     * The value of an answer that the caller has already. If the cluster has refused the request, the workflow must
+     * wait.
+     */
     public static <T> T accepted(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Accepted<T>(var value) -> value;

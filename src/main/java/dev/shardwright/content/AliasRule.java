@@ -26,7 +26,10 @@ record AliasRule(AliasHolders holders) {
     /** The index has yet to get it. */
     private static final String AWAITS = "awaits ";
 
-    /** It may take the alias from another index. The record may have lost that index by now. */
+    /**
+     * A note in the record: the index may take the alias from another index. The record may have lost that index by
+     * now.
+     */
     private static final String TAKES = "takes ";
 
     /**

@@ -43,7 +43,7 @@ record ContentPlan(
         return decisions.values().stream().map(part).flatMap(List::stream).toList();
     }
 
-    /** The same after an attempt: the changes that have failed are problems. */
+    /** This plan after an attempt: the changes that have failed become problems. */
     ContentPlan withFailures(Map<ObjectId, ObjectFinding> failures) {
         List<ObjectFinding> failed = changes.stream()
                 .flatMap(change -> Stream.ofNullable(failures.get(change.id())))
@@ -60,7 +60,7 @@ record ContentPlan(
                 record);
     }
 
-    /** The same without the objects that another resource manages by these newer records. */
+    /** This plan without the objects that another resource manages according to these newer records. */
     ContentPlan withoutRivalled(OwnerRule owners) {
         Map<ObjectId, ObjectFinding> taken = new TreeMap<>();
         record.ids().forEach(id -> owners.takenByRival(id).ifPresent(problem -> taken.put(id, problem)));
@@ -68,7 +68,7 @@ record ContentPlan(
         return new ContentPlan(rest.changes, rest.problems, warnings, record.without(taken::containsKey));
     }
 
-    /** The same without changes of indices, and without the intent to create one. */
+    /** This plan without changes of indices, and without the intent to create one. */
     ContentPlan withoutIndices() {
         return new ContentPlan(
                 changes.stream()

@@ -48,7 +48,7 @@ record ContentRecord(
     record Entry(String spec, String answer, String tombstone, List<String> seen, List<String> sent) {
         static final Entry INTENDED = new Entry("", "", "", List.of(), List.of());
 
-        /** It was applied, and it is not known with which body. */
+        /** The object was applied, and it is not known with which body. */
         static final Entry APPLIED = applied("?", "");
 
         Entry {
@@ -150,7 +150,7 @@ record ContentRecord(
         return new ContentRecord(owner, since, clusterUuid, false, origin, byText);
     }
 
-    /** The same with this entry for those objects that have none. */
+    /** A copy of this record with this entry for each of the objects that has none. */
     ContentRecord including(Collection<ObjectId> ids, Entry entry) {
         Map<String, Entry> all = new TreeMap<>(entries);
         ids.forEach(id -> all.putIfAbsent(id.toString(), entry));

@@ -39,7 +39,7 @@ record ContentReport(ClusterContent resource, Instant now) {
                 message);
     }
 
-    /** It is not known what the cluster has. */
+    /** The status while it is not known what the cluster has. */
     ClusterContentStatus waiting(Reason reason, String message) {
         return with(before(), reason instanceof ConnectionReason link ? link.status() : "Unknown", reason, message);
     }

@@ -31,7 +31,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     /** Drift is repaired within five minutes, also if one attempt fails. */
     private static final Duration DRIFT = Duration.ofMinutes(2);
 
-    /** Only a change of the spec helps, and that starts the workflow at once. */
+    /** The pause when only a change of the spec helps. That change starts the workflow at once. */
     private static final Duration NEVER = Duration.ofHours(1);
 
     private final WorkflowRun<ClusterContent, ClusterContentStatus> run;

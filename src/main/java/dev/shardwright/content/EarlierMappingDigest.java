@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What earlier releases have recorded about the mappings of an index. With it, an upgrade sends nothing again. */
+/**
+ * What the releases 581871e7 and acd519a3 have recorded about the mappings of an index. With it, an upgrade sends
+ * nothing again.
+ */
 final class EarlierMappingDigest {
     private static final List<String> CHILDREN = List.of("properties", "fields");
 

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 
 /** Collects the results of the comparisons of one existing index, and what the record must remember of them. */
 final class IndexChanges {
-    /** In place of the digest of a body. Unlike {@link Entry#APPLIED}, it says that the notes about the past are complete. */
+    /**
+     * The record has this in place of the digest of a body. Unlike {@link Entry#APPLIED}, it says that the notes about
+     * the past are complete.
+     */
     private static final String PARTLY_APPLIED = "-";
 
     final ObjectId id;

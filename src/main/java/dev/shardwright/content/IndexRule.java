@@ -19,7 +19,7 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
             + " index with another name, reindex into it, and then declare the aliases on that index alone";
     static final String LEFT_ALONE = ". The operator does not change this";
 
-    /** In the record: the index is deleted, closed or blocked. */
+    /** The note in the record for an index that is deleted, closed or blocked. */
     private static final String OUT_OF_REACH = "out of reach";
 
     /** In the record, before a digest: Elasticsearch has not created the index with this body. */

@@ -43,7 +43,7 @@ final class MappingRequest {
         fields.set(path, parameters.deepCopy());
     }
 
-    /** Empty if nothing was put into it. */
+    /** The body of the request; empty if nothing was put into it. */
     Optional<ObjectNode> build() {
         if (body.isEmpty()) {
             return Optional.empty();

@@ -22,7 +22,7 @@ final class MappingRule {
     private final JsonNode stored;
     private final MappingRequest request;
 
-    /** Whether an earlier release has applied these mappings, and the index has not changed since. */
+    /** Whether a release up to acd519a3 has applied these mappings, and the index has not changed since. */
     private final boolean wasAccepted;
 
     private MappingRule(IndexChanges changes, boolean wasAccepted) {
@@ -32,7 +32,7 @@ final class MappingRule {
         this.wasAccepted = wasAccepted;
     }
 
-    /** @param answer what the record has about the mappings; only earlier releases have written it */
+    /** @param answer what the record has about the mappings; only the releases 581871e7 and acd519a3 have written it */
     static void compare(JsonNode declared, String answer, IndexChanges changes) {
         if (declared.isEmpty()) {
             return;

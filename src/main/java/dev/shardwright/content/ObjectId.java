@@ -9,7 +9,7 @@ record ObjectId(Section section, String name) implements Comparable<ObjectId> {
     private static final Comparator<ObjectId> ORDER =
             Comparator.comparing(ObjectId::section).thenComparing(ObjectId::name);
 
-    /** Empty for a section that only a later version of the operator has. */
+    /** Reads an ID from its text; empty for a section that only a later version of the operator has. */
     static Optional<ObjectId> parse(String text) {
         return Arrays.stream(Section.values())
                 .filter(section -> text.startsWith(section.field() + "/"))

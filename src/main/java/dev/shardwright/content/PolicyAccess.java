@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Adds to each declared ILM policy for which privileges it is saved, because ILM runs it with the roles that its writer had.
- * So it is saved again when they change, and if an earlier release has saved it without a check. The mark is in the
- * policy and not in the record, because a restore can bring back the one without the other.
+ * Adds to each declared ILM policy for which privileges it is saved, because ILM runs it with the roles that its writer
+ * had. So it is saved again when they change, and if a release up to acd519a3 has saved it without a check. The mark is
+ * in the policy and not in the record, because a restore can bring back the one without the other.
  *
  * @param declared the spec with these marks. A policy that its writer could not run is not valid in it
  */
@@ -63,7 +63,7 @@ record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
         return new PolicyAccess(new Declared(bodies, invalid), warnings);
     }
 
-    /** The same plan with the warnings about policies. */
+    /** Adds the warnings about policies to a plan. */
     ContentPlan warn(ContentPlan plan) {
         List<ObjectFinding> all =
                 Stream.concat(warnings.stream(), plan.warnings().stream()).toList();

@@ -38,7 +38,6 @@ final class RecordStore {
         Optional<String> uuid = clusterUuid(all, content.getStatus());
         Optional<ContentRecord> found =
                 all.stream().filter(record -> record.owner().equals(owner)).findFirst();
-
         ContentRecord own;
         if (found.isPresent() && !found.get().isOfOtherCluster(uuid)) {
             ContentRecord record = found.get();

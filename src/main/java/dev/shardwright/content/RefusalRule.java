@@ -26,12 +26,12 @@ final class RefusalRule {
         return OF_EXISTING_INDEX.matcher(answer).find();
     }
 
-    /** It advises to close the index. */
+    /** Removes the advice to close the index from an answer of Elasticsearch. */
     private static String withoutAdvice(String answer) {
         return answer.replaceFirst("( unless the `reopen`|(?<=]])\\. ).*", "");
     }
 
-    /** Those of several settings that an answer names. */
+    /** The settings among these that an answer names. */
     static List<String> named(Collection<String> keys, String answer) {
         return keys.stream()
                 .filter(key -> Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?![\\w]|\\.\\w)")

@@ -46,7 +46,10 @@ final class RestoreRule {
                 .min(Comparator.comparing(Wait::onlyIndices).thenComparing(Wait::message));
     }
 
-    /** Empty until the Restore has found its repository. It may then be for any cluster. */
+    /**
+     * The name of the cluster of a Restore; empty until the Restore has found its repository. It may then be for any
+     * cluster.
+     */
     private static Optional<String> target(Restore restore) {
         return Optional.ofNullable(restore.getSpec().clusterRef())
                 .map(ClusterRef::name)

@@ -33,7 +33,7 @@ enum Section {
         return field;
     }
 
-    /** Empty for settings and indices, which are not replaced as a whole. */
+    /** The kind of the objects in this section; empty for settings and indices, which are not replaced as a whole. */
     Optional<ContentKind> kind() {
         return Optional.ofNullable(kind);
     }

@@ -14,7 +14,10 @@ import java.util.Set;
  * @param written the settings that were written directly before the observation
  */
 record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
-    /** Instead of the digest of the answer, for a setting that Elasticsearch accepts and does not show. */
+    /**
+     * The record has this instead of the digest of the answer, for a setting that Elasticsearch accepts and does not
+     * show.
+     */
     private static final String HIDDEN = "hidden";
 
     Decision declared(ObjectId id, JsonNode value) {

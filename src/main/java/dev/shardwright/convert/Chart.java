@@ -12,11 +12,11 @@ sealed interface Chart permits ElasticChart, BitnamiChart {
      *
      * @param container the name of the container of Elasticsearch
      * @param cluster the name for the ElasticCluster
-     * @param identity the same for all StatefulSets of one cluster in a namespace
+     * @param identity values that are equal for all StatefulSets of one cluster in a namespace
      */
     record Member(Field statefulSet, String container, String cluster, String pool, List<String> identity) {}
 
-    /** Empty if the StatefulSet is not from this chart. */
+    /** What a StatefulSet says about its cluster; empty if it is not from this chart. */
     Optional<Member> member(Field statefulSet);
 
     /** The labels that the chart sets. The new pods must not have them, or the old objects would select these. */

@@ -16,7 +16,10 @@ final class ChartFiles {
         return settings(cluster.input(), pool.pod(), PodPaths.CONFIG + "/" + name, pool.settings());
     }
 
-    /** The same for a file that is mounted by itself at this path. */
+    /**
+     * Reads the settings of a file that is mounted by itself at this path. Returns whether the pod and the input have
+     * it.
+     */
     static boolean settings(Input input, SourcePod pod, String path, Settings into) {
         boolean isMounted = pod.mounts().stream().map(SourcePod::pathOf).anyMatch(path::equals);
         return isMounted && read(input, pod, path, into);

@@ -120,7 +120,7 @@ final class Field {
         return value;
     }
 
-    /** Its field name, without using it; empty if it has none. */
+    /** The value of its field name, which this does not mark as used; empty if it has none. */
     String name() {
         return value.path("name").asText("");
     }
@@ -167,7 +167,7 @@ final class Field {
         return exists() ? Optional.of(taken.asText()) : Optional.empty();
     }
 
-    /** Labels or annotations. */
+    /** The entries of a mapping of texts, such as labels or annotations. */
     Map<String, String> texts() {
         Map<String, String> texts = new LinkedHashMap<>();
         entries().forEach(entry -> texts.put(entry.key, entry.text().orElse("")));
@@ -257,7 +257,7 @@ final class Field {
         return new InvalidManifestException(source + ": " + path() + " " + problem, steps);
     }
 
-    /** For example {@code spec.nodeSets[hot].count}. */
+    /** The path of this field, for example {@code spec.nodeSets[hot].count}. */
     String path() {
         if (parent == null || key.isEmpty()) {
             return parent == null ? "" : parent.path();

@@ -63,7 +63,7 @@ final class Input {
         return found.map(map -> map.get("data", key)).filter(Field::exists);
     }
 
-    /** Only the names of its keys: no value of a Secret is ever read. */
+    /** The names of the keys of a Secret. No value of a Secret is ever read. */
     Optional<Set<String>> keysOfSecret(String name, Field from) {
         return keysOf("Secret", name, from);
     }

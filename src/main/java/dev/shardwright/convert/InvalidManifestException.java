@@ -17,7 +17,7 @@ public final class InvalidManifestException extends RuntimeException {
         this.steps = steps;
     }
 
-    /** From the field up to its document. The field itself can be missing. */
+    /** The steps from the field up to its document. The field itself can be missing. */
     public List<Step> steps() {
         return steps;
     }

@@ -15,7 +15,9 @@ public final class KibanaDeployment {
 
     private KibanaDeployment() {}
 
-    /** The name of the container of Kibana. Empty if there is none, or if an operator runs the Deployment. */
+    /**
+     * The name of the container of Kibana. The result is empty if there is none, or if an operator runs the Deployment.
+     */
     public static Optional<String> container(JsonNode deployment) {
         JsonNode labels = deployment.at("/spec/template/metadata/labels");
         if (labels.has(Labels.KIBANA) || labels.has("kibana.k8s.elastic.co/name")) {

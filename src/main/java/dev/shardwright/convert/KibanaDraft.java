@@ -100,7 +100,10 @@ final class KibanaDraft {
         }
     }
 
-    /** Such a variable would override what the operator sets, so the others of its source are listed one by one. */
+    /**
+     * Reads the variables from one source of envFrom. If one of them would override what the operator sets, the others
+     * are listed one by one.
+     */
     private void readAll(Field source, Map<String, String> byVariable, String deployment) {
         boolean isSecret = source.peek().has("secretRef");
         String name = source.peek()

@@ -15,10 +15,13 @@ final class Passwords {
     private static final Pattern REFERENCE = Pattern.compile("(?i)|true|false|[$][({][\\w.]+[)}]");
     private static final Pattern FILE = Pattern.compile("/[\\w./-]+[.](json|pem|key)");
 
-    /** Not a variable, a path, the output of a command, or a placeholder of another tool. */
+    /**
+     * The start of a literal value, which is not a variable, a path, the output of a command, or a placeholder of
+     * another tool.
+     */
     private static final String LITERAL = "[\"']?+(?!ENC\\[)[^\\s$/`%{(<\"'\\\\]";
 
-    /** Only certain forms, because a script has these words also in its messages. */
+    /** Only certain forms count as a password, because a script has these words also in its messages. */
     private static final Pattern IN_SCRIPT = Pattern.compile("(?i)://[^/@\\s:]*+:(?=[^/@\\s]++@)" + LITERAL
             + "|\\s(-u|--user)[ =]*+[\"']?+(?!\\d)[\\w.-]++:" + LITERAL
             + "|(password|passwd|api[_.-]?key)(=|\"\\s*+:\\s*+(?=\"))" + LITERAL

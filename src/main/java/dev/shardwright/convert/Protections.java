@@ -120,7 +120,9 @@ record Protections(OldPods pods) {
         }
     }
 
-    /** Such a document can have the only login or the only backup of the old pods. */
+    /**
+     * Warns about a document that names a Service of the old pods. It can have their only login or their only backup.
+     */
     private void oldService(Field spec) {
         String text = spec.peek().toString();
         for (String service : pods.services()) {

@@ -79,7 +79,7 @@ final class SavedKeys {
         return !inKeystore.isEmpty();
     }
 
-    /** Empty if the source has no key. */
+    /** How to save the encryption keys of a Kibana; empty if the source has no key. */
     Optional<String> advice(String kibana) {
         if (KibanaNames.KEYS.stream().allMatch(name -> command(name).isEmpty())) {
             return Optional.empty();

@@ -32,7 +32,7 @@ final class Settings {
 
     private final Map<String, Setting> all = new LinkedHashMap<>();
 
-    /** Flat or nested. */
+    /** Adds all settings of a configuration, which can be flat or nested. */
     void addAll(Field config) {
         addAll("", config);
         config.skip();

@@ -2,7 +2,7 @@ package dev.shardwright.convert;
 
 /** Names a document of the input. A part that the document does not have is empty. */
 public record SourceObject(String kind, String namespace, String name) {
-    /** For example {@code StatefulSet logging/elasticsearch-master}. */
+    /** The kind and the name, for example {@code StatefulSet logging/elasticsearch-master}. */
     @Override
     public String toString() {
         return (kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name).strip();

@@ -33,7 +33,7 @@ record SourcePod(Field template, Field main) {
         return spec().get("initContainers").items();
     }
 
-    /** Of both kinds. */
+    /** The containers and the init containers. */
     List<Field> containers() {
         return Stream.concat(spec().get("containers").items().stream(), initContainers().stream())
                 .toList();

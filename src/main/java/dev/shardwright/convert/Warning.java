@@ -38,7 +38,7 @@ public record Warning(SourceObject source, String field, String wayOut) {
         return String.join("; ", places);
     }
 
-    /** For example {@code spec.nodeSets[hot, cold].count}. */
+    /** Joins the fields of several warnings, for example {@code spec.nodeSets[hot, cold].count}. */
     private static String fields(List<Warning> ofOneSource) {
         List<String> fields = new ArrayList<>();
         grouped(ofOneSource, warning -> NODE_SET.matcher(warning.field).replaceFirst(""))

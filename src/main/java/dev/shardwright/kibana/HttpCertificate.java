@@ -36,7 +36,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
 
     static final HttpCertificate NONE = new HttpCertificate(List.of(), Optional.empty(), Optional.empty());
 
-    /** The desired state. */
+    /** The desired state of the HTTP certificate of a Kibana. */
     static HttpCertificate of(KibanaView view, CertificateChecks checks) {
         HttpTls tls = view.spec().http().tls();
         if (!tls.enabled()) {

@@ -8,12 +8,12 @@ import java.util.List;
 
 /** When a Kibana is reconciled again, if no event comes before. */
 final class Intervals {
-    /** While nothing changes. */
+    /** The time between reconciles while nothing changes. */
     static final Duration STEADY = Duration.ofMinutes(1);
 
     static final Duration WAITING = Duration.ofSeconds(3);
 
-    /** After a reconcile that could not finish. */
+    /** The time until the next reconcile after one that could not finish. */
     static final Duration SOON = Duration.ofSeconds(1);
 
     private Intervals() {}

@@ -120,7 +120,7 @@ final class KibanaActions {
                 .or(() -> apply(kibana, Deployment.class, objects.deployment()));
     }
 
-    /** Never replaces an existing Secret: then the next reconcile uses that one. */
+    /** Creates the Secret with the keys. It never replaces an existing one: then the next reconcile uses that one. */
     private boolean createKeys(Secret keys) {
         return create(() -> api.create(keys));
     }

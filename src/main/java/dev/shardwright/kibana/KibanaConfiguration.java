@@ -19,7 +19,7 @@ import java.util.Optional;
 record KibanaConfiguration(List<KibanaFinding> findings, List<Secret> certificates, Change wanted, Change fallback) {
 
     /**
-     * Writes, in their order.
+     * The writes of a reconcile, in their order.
      *
      * @param keys the Secret with the encryption keys, if it must be created
      * @param snapshot the Snapshot before an upgrade, if it must be created

@@ -143,7 +143,9 @@ record KibanaView(
         return deployment().flatMap(found -> Labels.annotation(found, KibanaObjects.ROLLBACK));
     }
 
-    /** The same after a change to this version. */
+    /**
+     * Identifies the last change to an earlier version, as it will be after a change to this version; empty if none.
+     */
     Optional<String> lastRollback(Optional<ElasticVersion> next) {
         boolean isEarlier = next.flatMap(version -> running().filter(now -> version.compareTo(now) < 0))
                 .isPresent();

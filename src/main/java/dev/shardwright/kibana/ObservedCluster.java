@@ -57,7 +57,7 @@ record ObservedCluster(KibanaCluster access, Optional<Reply<ClusterPoll.State>> 
                 .filter(from -> from.compareTo(version) < 0 && !view.running().equals(Optional.of(version)));
     }
 
-    /** Only for a cluster that {@linkplain #isKnown is known}. */
+    /** Decides which version Kibana runs. Call this only for a cluster that {@linkplain #isKnown is known}. */
     VersionRule versionRule(KibanaView view) {
         Optional<ElasticVersion> ofCluster =
                 facts().map(known -> known.versions().first());

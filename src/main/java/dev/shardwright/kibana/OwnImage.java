@@ -81,7 +81,8 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
     }
 
     /**
-     * The same decision, unless the image has another version than Kibana is to run. Then the pods keep their version.
+     * Returns the decision unchanged, unless the image has another version than Kibana is to run. Then the pods keep
+     * their version.
      *
      * @param asked spec.version
      */

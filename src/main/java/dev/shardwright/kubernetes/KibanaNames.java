@@ -36,17 +36,17 @@ public final class KibanaNames {
         return setting.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
-    /** The Deployment. */
+    /** The name of the Deployment. */
     public static String deployment(String kibana) {
         return kibana + "-kibana";
     }
 
-    /** The Service for browsers. */
+    /** The name of the Service for browsers. */
     public static String service(String kibana) {
         return kibana + "-kibana-http";
     }
 
-    /** The Secret with kibana.yml. */
+    /** The name of the Secret with kibana.yml. */
     public static String config(String kibana) {
         return kibana + "-kibana-config";
     }

@@ -130,8 +130,8 @@ public final class Labels {
     public static final String SCHEDULED_AT = Names.GROUP + "/scheduled-at";
 
     /**
-     * Annotation on a Snapshot of a SnapshotSchedule: the deletionPolicy that applies if its spec has none. Earlier
-     * versions of the operator wrote Delete to the spec and did not set this annotation.
+     * Annotation on a Snapshot of a SnapshotSchedule: the deletionPolicy that applies if its spec has none. Release
+     * e168811 wrote Delete to the spec and did not set this annotation.
      */
     public static final String DEFAULT_DELETION_POLICY = Names.GROUP + "/default-deletion-policy";
 

@@ -92,7 +92,7 @@ public final class Names {
         return cluster + "-nodes";
     }
 
-    /** The Service for clients. */
+    /** The name of the Service for clients. */
     public static String httpService(String cluster) {
         return cluster + "-http";
     }

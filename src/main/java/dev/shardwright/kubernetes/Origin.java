@@ -57,8 +57,8 @@ public final class Origin {
     }
 
     /**
-     * Whether the resource is from a backup that does not show whether work was started. Earlier versions of the operator
-     * wrote no annotation. Objects with an owner have the label from their owner.
+     * Whether the resource is from a backup that does not show whether work was started. Releases up to 5b8961f7 wrote
+     * no annotation. Objects with an owner have the label from their owner.
      */
     public static boolean isUnknown(HasMetadata resource) {
         return recorded(resource).isEmpty()
@@ -75,7 +75,10 @@ public final class Origin {
         return Map.of(ANNOTATION, resource.getMetadata().getName() + "/" + uid);
     }
 
-    /** The same for the UID that the resource has recorded, or else its own. */
+    /**
+     * The annotation that says that the work of a resource was started, with the UID that it has recorded, or else its
+     * own.
+     */
     public static Map<String, String> annotation(HasMetadata resource) {
         return annotation(resource, uid(resource));
     }

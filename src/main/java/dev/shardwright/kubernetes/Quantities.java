@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Kubernetes quantities in bytes. */
+/** Parses, compares and formats Kubernetes quantities. */
 public final class Quantities {
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
@@ -46,8 +46,8 @@ public final class Quantities {
     }
 
     /**
-     * The same quantity in one of its notations: 1024Mi and 1073741824 become 1Gi, and 0.5 becomes 500m. A text that is
-     * not a quantity, or that is smaller or larger than any container needs, does not change.
+     * A quantity in one fixed notation: 1024Mi and 1073741824 become 1Gi, and 0.5 becomes 500m. A text that is not a
+     * quantity, or that is smaller or larger than any container needs, does not change.
      */
     public static String normalized(String quantity) {
         return amount(quantity)

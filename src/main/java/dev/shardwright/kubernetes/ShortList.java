@@ -8,7 +8,7 @@ public final class ShortList {
 
     private ShortList() {}
 
-    /** A list of names. */
+    /** Joins names for a message, and shortens a long list. */
     public static String of(Collection<String> items) {
         return of(items, MOST);
     }

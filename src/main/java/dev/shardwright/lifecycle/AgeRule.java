@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * From when the age of an index counts. An index that was rolled over has documents until then, however old its name and its
- * creation are.
+ * Decides from which moment the age of an index counts. An index that was rolled over has documents until then, however
+ * old its name and its creation are.
  */
 final class AgeRule {
     private static final String CREATED = "index.creation_date";

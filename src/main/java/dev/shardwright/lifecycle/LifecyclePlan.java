@@ -168,7 +168,10 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
             age.ifPresent(after -> all.add(new Step(action, index, ParsedSpec.after(since, after), Optional.empty())));
         }
 
-        /** Also true if the segments of a blocked index are not known: then it is looked at again later. */
+        /**
+         * Whether an index is optimized. This is also true if the segments of a blocked index are not known: then it is
+         * looked at again later.
+         */
         private boolean isOptimized(IndexDetails index) {
             IndexSegments segments = facts.segments().get(index.name());
             return IndexFacts.isBlocked(index)

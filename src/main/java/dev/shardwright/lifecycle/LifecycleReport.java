@@ -33,7 +33,7 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
         return with(before().current(), List.of(), List.of(), ready, reason, message);
     }
 
-    /** It is not known what must be done. */
+    /** The status while it is not known what must be done. */
     IndexLifecycleStatus waiting(Reason reason, String message) {
         String ready = reason instanceof ConnectionReason link ? link.status() : "Unknown";
         return with(before().current(), before().next(), before().kept(), ready, reason, message);
@@ -48,7 +48,7 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
         return planned(plan, waits, null);
     }
 
-    /** The same with a change that is about to start. */
+    /** The status with the plan, and with a change that is about to start. */
     IndexLifecycleStatus starting(LifecyclePlan plan, IndexStep step) {
         return planned(plan, Optional.empty(), step);
     }

@@ -47,7 +47,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final Duration BUSY = Duration.ofSeconds(20);
     private static final Duration MERGING = Duration.ofMinutes(1);
 
-    /** While an index waits for the next snapshot. */
+    /** The pause while an index waits for the next snapshot. */
     private static final Duration SNAPSHOT = Duration.ofMinutes(2);
 
     /** New indices, and changes by others, are seen at the latest after this time. */
@@ -62,7 +62,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     /** A request without an answer can still reach the cluster within this time. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
-    /** In the status while an index is compared with its snapshot. */
+    /** The action in the status while an index is compared with its snapshot. */
     private static final String COMPARE = "Compare";
 
     /** With these reasons, only this change is not possible. */

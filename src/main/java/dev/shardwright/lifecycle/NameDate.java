@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 record NameDate(Pattern pattern, List<String> fields) {
     static final String USUAL = "yyyy.MM.dd";
 
-    /** From the longest to the shortest. The shortest one that a name has is its period. */
+    /** The fields of a date, from the longest to the shortest. The shortest one that a name has is its period. */
     private static final List<String> DAYS = List.of("yyyy", "MM", "dd", "HH");
 
     private static final List<String> WEEKS = List.of("xxxx", "ww");
@@ -62,7 +62,7 @@ record NameDate(Pattern pattern, List<String> fields) {
         return DAYS.subList(0, Math.min(DAYS.size(), count));
     }
 
-    /** In any order. */
+    /** Whether both lists have the same fields, in any order. */
     private static boolean isSame(List<String> fields, List<String> allowed) {
         return fields.stream()
                 .sorted()
@@ -78,7 +78,7 @@ record NameDate(Pattern pattern, List<String> fields) {
             try {
                 ends.add(end(found).toInstant(ZoneOffset.UTC));
             } catch (DateTimeException e) {
-                // for example a 13th month: these digits are no date
+                // These digits are no date. For example, they name a 13th month.
             }
         }
         return ends.stream().max(Comparator.naturalOrder());

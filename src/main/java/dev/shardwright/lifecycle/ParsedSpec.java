@@ -36,7 +36,7 @@ record ParsedSpec(
         List<String> problems) {
     private static final Pattern AGE = Pattern.compile("([1-9][0-9]{0,5})(h|d|w|mo|y)");
 
-    /** Any time: to compare ages. */
+    /** Ages are compared from this time. Any other time would do. */
     private static final Instant START = Instant.EPOCH;
 
     static ParsedSpec of(IndexLifecycleSpec spec) {

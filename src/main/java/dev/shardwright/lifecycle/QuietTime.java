@@ -14,7 +14,7 @@ record QuietTime(LocalTime start, LocalTime end, ZoneId zone) {
         return start.isBefore(end) ? begun && !over : begun || !over;
     }
 
-    /** When they begin the next time. */
+    /** When the quiet hours begin the next time. */
     Instant next(Instant time) {
         ZonedDateTime today = time.atZone(zone).toLocalDate().atTime(start).atZone(zone);
         return (today.toInstant().isAfter(time) ? today : today.plusDays(1)).toInstant();

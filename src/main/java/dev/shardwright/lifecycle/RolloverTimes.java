@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 final class RolloverTimes {
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-    /** These cannot become write indices again, and a question about one of them costs as much as one about all. */
+    /**
+     * The earlier indices of data streams. They cannot become write indices again, and a question about one of them
+     * costs as much as one about all.
+     */
     private volatile Set<String> ofStreams = Set.of();
 
     /** @param writer the alias or data stream that writes to the index */

@@ -14,7 +14,7 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
     /** The kinds that have pods, or that can change the pods of a cluster. */
     private static final Set<String> WITH_PODS = Set.of("ElasticCluster", "Kibana", "SnapshotRepository");
 
-    /** In the order of their importance. */
+    /** The results of a preview, in the order of their importance. */
     public enum Result {
         Invalid,
         Disruptive,

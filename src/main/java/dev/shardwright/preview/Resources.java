@@ -73,7 +73,10 @@ public final class Resources {
                 .toList();
     }
 
-    /** Empty for an external cluster, and for one that is not among these resources. */
+    /**
+     * The ElasticCluster that a resource names; empty for an external cluster, and for one that is not among these
+     * resources.
+     */
     public Optional<ElasticCluster> cluster(HasMetadata resource, HasCluster spec) {
         return spec.clusterRef() == null
                 ? Optional.empty()

@@ -42,7 +42,7 @@ public record TakeoverRequest(
         FINISH
     }
 
-    /** Only a run writes. */
+    /** What the command does. Only a run writes. */
     public enum Mode {
         RUN,
         DRY_RUN,

@@ -25,7 +25,8 @@ final class AccountStore {
     }
 
     /**
-     * The stored accounts, or none with a new key for seals. Empty if the Secret belongs to something else.
+     * The stored accounts, or none with a new key for seals. The result is empty if the Secret belongs to something
+     * else.
      *
      * @param version its version in the cache of the cluster's controller
      */

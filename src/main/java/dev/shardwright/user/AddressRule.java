@@ -104,7 +104,7 @@ record AddressRule(
         return target.equals(Names.HTTP_PORT) || target.equals("http");
     }
 
-    /** Its name leads directly to the pods, often also to those that are not ready. */
+    /** The name of a headless Service leads directly to the pods, often also to those that are not ready. */
     private static boolean isHeadless(Service service) {
         return "None".equals(service.getSpec().getClusterIP());
     }

@@ -54,7 +54,10 @@ final class AdmissionRule {
         return refused;
     }
 
-    /** For a user whose cluster the operator does not know. Another namespace must not learn whether it exists. */
+    /**
+     * The finding for a user whose cluster the operator does not know. Another namespace must not learn whether it
+     * exists.
+     */
     static UserFinding withoutCluster(ElasticUser user) {
         return isOfOtherNamespace(user)
                 ? notGranted(user, user.getSpec().roles())

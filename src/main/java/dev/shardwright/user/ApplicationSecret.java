@@ -74,7 +74,7 @@ record ApplicationSecret(ElasticUser user, String sealKey) {
         return secret;
     }
 
-    /** It does not depend on UIDs, so it is still valid after a restore. */
+    /** The seal does not depend on UIDs, so it is still valid after a restore. */
     private String seal(Issued issued) {
         Issue issue = issued.issue();
         String facts = issue.at() + "/" + issue.trigger() + "/" + String.join(",", issue.privileges());

@@ -23,7 +23,7 @@ record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Opt
         return inFile.isPresent() && (inApi.isPresent() || roles.stream().allMatch(this::isInFile));
     }
 
-    /** Those that are known not to exist, or to be disabled by the license. */
+    /** The roles among these that are known not to exist, or to be disabled by the license. */
     List<String> missing(List<String> roles) {
         return covers(roles)
                 ? roles.stream().filter(role -> definition(role).isEmpty()).toList()

@@ -72,7 +72,7 @@ final class RoleCatalog {
         known = new KnownRoles(inFile, dropped, known.inApi());
     }
 
-    /** Those of these roles that are in the file, and of which it is not known yet whether Elasticsearch uses them. */
+    /** The roles among these that are in the file, and of which it is not known yet whether Elasticsearch uses them. */
     List<String> unchecked(List<String> roles) {
         return roles.stream()
                 .filter(role -> states.containsKey(role) && states.get(role).isEmpty())
@@ -102,7 +102,10 @@ final class RoleCatalog {
         missing.forEach(role -> missingSince.putIfAbsent(role, now));
     }
 
-    /** Empty if somebody has damaged the file. The next reconcile of the cluster repairs it. */
+    /**
+     * The digests of the roles in roles.yml; empty if somebody has damaged the file. The next reconcile of the cluster
+     * repairs it.
+     */
     private static Optional<Map<String, InFile>> digests(String yaml) {
         try {
             return Optional.of(YAML.readTree(yaml)).filter(JsonNode::isObject).map(roles -> roles.properties().stream()

@@ -18,7 +18,7 @@ interface UserObjects {
     /** Whether the caches are filled. While the operator starts or stops, they look as if everything was deleted. */
     boolean areComplete();
 
-    /** From the cache. */
+    /** Returns a cluster from the cache. */
     Optional<ElasticCluster> cluster(ResourceID cluster);
 
     LinkState link(ResourceID cluster);
@@ -26,13 +26,13 @@ interface UserObjects {
     /** The users that name this cluster, from the cache. */
     List<ElasticUser> users(ResourceID cluster);
 
-    /** From the API server. */
+    /** Reads a user from the API server. */
     Optional<ElasticUser> readUser(String namespace, String name);
 
     /** From the cache, which has only Secrets with the label of an ElasticUser. */
     Optional<Secret> cachedSecret(String namespace, String name);
 
-    /** From the API server. */
+    /** Reads a Secret from the API server. */
     Optional<Secret> readSecret(String namespace, String name);
 
     /** From the API server, also those that the operator has not created. */

@@ -263,7 +263,7 @@ final class CrdFiles {
                 .onlyKnown(path + ".limits", "memory");
     }
 
-    /** The same rules and descriptions as metav1.Condition. */
+    /** Gives conditions the rules and descriptions that metav1.Condition has. */
     private static void conditions(SchemaEditor schema, String path) {
         schema.listMap(path, "type")
                 .required(path + "[]", "type", "status", "reason", "message", "lastTransitionTime")
@@ -319,7 +319,7 @@ final class CrdFiles {
         }
     }
 
-    /** In the order of the annotations; the generator sorts them by path. */
+    /** The columns in the order of the annotations. The generator sorts them by path. */
     private static ArrayNode printerColumns(Class<?> type) {
         ArrayNode columns = YAML.createArrayNode();
         for (AdditionalPrinterColumn column : type.getAnnotationsByType(AdditionalPrinterColumn.class)) {

@@ -59,7 +59,9 @@ public final class AuditLog {
         return events(mark, userAgent).map(Call::of).toList();
     }
 
-    /** The same requests without the reads, each as its verb and its URI, which shows whether it was a dry run. */
+    /**
+     * The writes of one user agent since the mark, each as its verb and its URI, which shows whether it was a dry run.
+     */
     public List<String> writesSince(long mark, String userAgent) {
         return events(mark, userAgent)
                 .filter(event -> Call.of(event).isWrite())

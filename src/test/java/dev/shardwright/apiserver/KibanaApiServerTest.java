@@ -256,7 +256,7 @@ class KibanaApiServerTest extends OperatorTest {
         patiently().until(() -> image().endsWith(":8.19.21"));
     }
 
-    /** As docs/kibana.md says: stop Kibana, restore its feature, and set the earlier version. */
+    /** The steps are those of docs/kibana.md: stop Kibana, restore its feature, and set the earlier version. */
     @Test
     void goesBackAfterTheSavedObjectsWereRestored() {
         runs("9.5.0", "");
@@ -512,7 +512,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(statefulSet("es-master").getMetadata().getUid()).isEqualTo(master);
     }
 
-    /** As Velero does: all objects come back, without status, UID, owners and field managers. */
+    /** All objects come back as Velero restores them: without status, UID, owners and field managers. */
     @Test
     void isPutBackWithItsObjectsAndAdoptsThemWithConsent() {
         apply("");
@@ -562,7 +562,10 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
     }
 
-    /** As GitOps does. Only the cluster knows which version has migrated the saved objects. */
+    /**
+     * Only the resource comes back, as with GitOps. Only the cluster knows which version has migrated the saved
+     * objects.
+     */
     @Test
     void isPutBackAloneAndNeitherDowngradesNorUpgradesWithoutASnapshot() {
         repository();

@@ -101,7 +101,7 @@ class LostLabelsTest extends OperatorTest {
                 .get();
     }
 
-    /** Null removes the label. */
+    /** Sets a label, or removes it if the value is null. */
     private void setLabel(HasMetadata object, String label, String value) {
         String labels = "{\"%s\":%s}".formatted(label, Serialization.asJson(value));
         client.resource(object)

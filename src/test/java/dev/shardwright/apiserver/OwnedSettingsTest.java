@@ -154,8 +154,8 @@ class OwnedSettingsTest extends OperatorTest {
     }
 
     /**
-     * An earlier operator version accepted the variable. The cluster keeps running, and a new pod on an empty volume
-     * must not use the variable.
+     * Release e168811 accepted the variable. The cluster keeps running, and a new pod on an empty volume must not use
+     * the variable.
      */
     @Test
     @DisplayName("operator upgrade: new pods of a cluster with such a variable cannot form a second cluster")

@@ -424,7 +424,7 @@ class OwnershipTest extends OperatorTest {
                 .build());
     }
 
-    /** Replaces the StatefulSet of a pool with one as an earlier operator version created it. */
+    /** Replaces the StatefulSet of a pool with one as release e168811 created it. */
     private void convertToEarlierVersion(String pool) {
         StatefulSet now = statefulSet("es-" + pool);
         String revision =
@@ -463,7 +463,7 @@ class OwnershipTest extends OperatorTest {
                 .build();
     }
 
-    /** The ConfigMap in which earlier operator versions stored a revision. */
+    /** The ConfigMap in which release e168811 stored a revision. */
     private ConfigMap files(String name, String pool, String template) {
         return new ConfigMapBuilder()
                 .withMetadata(labelled(name, Map.of(Labels.POOL, pool)))

@@ -66,7 +66,7 @@ final class RawResources {
                 http.newHttpRequestBuilder().uri(url + plural(kind)).post("application/json", json(kind, name, spec)));
     }
 
-    /** Server-side apply. */
+    /** Sends a server-side apply. */
     CompletableFuture<Answer> apply(String kind, String name, JsonNode spec) {
         return send(http.newHttpRequestBuilder()
                 .uri(url + plural(kind) + "/" + name + "?fieldManager=fuzz&force=true")

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** While the API server does not answer for one Secret, only the resources that name this Secret wait. */
 class SlowSecretApiServerTest {
-    /** Less than the timeout of the client, so that a delayed request does not end by itself. */
+    /** This wait is shorter than the timeout of the client, so that a delayed request does not end by itself. */
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);

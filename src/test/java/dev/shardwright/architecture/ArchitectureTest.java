@@ -31,7 +31,7 @@ class ArchitectureTest {
     private static final String DECISIONS_OF_WORKFLOWS =
             "dev[.]shardwright[.](snapshot|lifecycle|content)[.].*(Plan|Rule|Report|PreflightCheck)([$].*)?";
 
-    /** They use both kibana.plan and kibana.resources, so they can be in neither. */
+    /** These classes use both kibana.plan and kibana.resources, so they can be in neither. */
     private static final String DECISIONS_OF_KIBANA =
             "dev[.]shardwright[.]kibana[.](KibanaPlan|ConfigurationRule|KibanaConfiguration|KibanaObservation"
                     + "|KibanaView|ObservedCluster|UpgradeSnapshot|KibanaReport|Intervals)([$].*)?";
@@ -269,7 +269,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "io.javaoperatorsdk..", "io.quarkus..", "jakarta..", "org.slf4j..");
 
-    /** They may use only the classes that are directly in the package cluster. */
+    /** Workflows may use only the classes that are directly in the package cluster. */
     @ArchTest
     static final ArchRule snapshotsUseNoInternalsOfClusters = noClasses()
             .that()

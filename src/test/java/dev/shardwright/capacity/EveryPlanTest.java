@@ -131,7 +131,7 @@ class EveryPlanTest {
         return new ByteSize(least * power + random.nextLong(least * power * 9));
     }
 
-    /** Empty if the data is too much for one cluster or for one index. */
+    /** The planned cluster; empty if the data is too much for one cluster or for one index. */
     private static Optional<ClusterSize> plan(TimeBasedData data) {
         try {
             return Optional.of(data.cluster());

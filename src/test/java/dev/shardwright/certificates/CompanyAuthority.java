@@ -65,7 +65,7 @@ public record CompanyAuthority(String name, KeyPair keys, String certificate) {
         return issues("server", "EC", end, all);
     }
 
-    /** The same name and key with another end. */
+    /** Issues an authority again, with its name and key, but with another end. */
     public CompanyAuthority renews(CompanyAuthority issued, Instant end) {
         return create(issued.name, issued.keys, Optional.of(this), end, Map.of());
     }
@@ -128,7 +128,8 @@ public record CompanyAuthority(String name, KeyPair keys, String certificate) {
             for (Map.Entry<ASN1ObjectIdentifier, ASN1Encodable> extension : extensions.entrySet()) {
                 builder.addExtension(extension.getKey(), true, extension.getValue());
             }
-            // Not the usual SHA-1 of the key: issued certificates must repeat the identifier that the authority has.
+            // The identifier is not the usual SHA-1 of the key, because issued certificates must repeat the identifier
+            // that the authority has.
             builder.addExtension(
                     Extension.subjectKeyIdentifier,
                     false,

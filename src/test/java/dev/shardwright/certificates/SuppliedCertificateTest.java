@@ -133,7 +133,7 @@ class SuppliedCertificateTest {
         return Pem.block("PRIVATE KEY", keys.getPrivate().getEncoded());
     }
 
-    /** As openssl writes it. */
+    /** A private key in the traditional format, as openssl writes it. */
     private static String traditional(KeyPair keys) throws IOException {
         PrivateKeyInfo info = PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded());
         if (!keys.getPrivate().getAlgorithm().equals("EC")) {

@@ -142,7 +142,10 @@ public final class Answer {
         return this;
     }
 
-    /** See {@link Shards} for the format. A new index gets the number of replicas in its line, and no filters. */
+    /**
+     * Sets the shards, in the format of {@link Shards}. A new index gets the number of replicas in its line, and no
+     * filters.
+     */
     public Answer shards(String... lines) {
         shards = Shards.of(lines);
         for (ShardCopy copy : shards) {

@@ -96,7 +96,9 @@ public final class Fixtures {
         return cluster;
     }
 
-    /** The same spec with update.trial: Never, unless it has this field. Then the other rules decide about restarts. */
+    /**
+     * A copy of a spec with update.trial: Never, unless it has this field. Then the other rules decide about restarts.
+     */
     public static ElasticClusterSpec withoutTrials(ElasticClusterSpec spec) {
         Update update = spec.update();
         return update.trial() != null

@@ -84,7 +84,7 @@ record Offer(Inventory schemas, Inventory names) {
         }
     }
 
-    /** Labels, annotations and finalizers. */
+    /** Adds the keys of labels, annotations and finalizers. */
     private static void addKeys(Inventory names, List<Set<String>> classes) {
         classes.stream()
                 .flatMap(Set::stream)

@@ -75,7 +75,7 @@ final class StatusWords {
         return Stream.of(constants).map(Enum::name).toList();
     }
 
-    /** These classes are not public. */
+    /** Reads a constant by reflection, because its class is not public. */
     private static String constant(String className, String name) throws ReflectiveOperationException {
         Field field = Class.forName("dev.shardwright." + className).getDeclaredField(name);
         field.setAccessible(true);

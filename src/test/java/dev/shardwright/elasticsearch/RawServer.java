@@ -30,7 +30,7 @@ final class RawServer implements AutoCloseable {
     /** Reads the connection until the other side gives up. */
     static void readOn(Socket socket) throws IOException {
         while (socket.getInputStream().read() >= 0) {
-            // sends no response
+            // The server sends no response.
         }
     }
 

@@ -82,7 +82,7 @@ final class SnapshotAnswers {
             {"metadata":{"cluster_uuid":"k3ozFkIASrq","data_stream":{"data_stream":{"logs":{"indices":[
             {"index_name":".ds-logs-1","index_uuid":"u8"},{"index_name":".ds-logs-2","index_uuid":"u9"}]}}}}}""";
 
-    /** Since 8.19 and 9.1. */
+    /** The answer about a data stream with a failure store, which exists since 8.19 and 9.1. */
     static final String FAILURE_STORE = """
             {"metadata":{"cluster_uuid":"k3ozFkIASrq","data_stream":{"data_stream":{"logs":{"indices":[
             {"index_name":".ds-logs-1","index_uuid":"u8"}],"failure_indices":[{"index_name":".fs-logs-2",

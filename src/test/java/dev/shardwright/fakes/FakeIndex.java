@@ -35,7 +35,7 @@ public final class FakeIndex {
     public final Map<String, String> settings = new TreeMap<>();
     public final Map<String, Document> documents = new TreeMap<>();
     public final List<Shard> shards = new ArrayList<>();
-    /** For each alias name: whether this index is its write index. */
+    /** Whether this index is the write index of each of its aliases, by their names. */
     public final Map<String, Boolean> aliases = new TreeMap<>();
     /** Writes that have started. A write block waits for them. */
     public final List<Runnable> writesInProgress = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class FakeIndex {
     /** The date of its newest document. */
     public Optional<Instant> newest = Optional.empty();
 
-    /** In a snapshot: whether its first shard is missing there. */
+    /** Whether the first shard is missing, if this is the index in a snapshot. */
     public boolean lacking;
 
     public FakeIndex(String name, String uuid, int shards, Map<String, String> settings) {

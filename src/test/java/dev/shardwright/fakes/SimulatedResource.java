@@ -134,15 +134,17 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
 
     /** How a resource is created again. */
     public enum PutBack {
-        /** With its labels and annotations. */
+        /** The resource comes back with its labels and annotations. */
         FromBackup,
         /** By Velero, from a backup that was made when the operator wrote no annotations. */
         FromOldBackup,
-        /** With only its name and spec. */
+        /** The resource comes back with only its name and spec. */
         FromGit
     }
 
-    /** The same in a random way. The operator then meets faults, and has ten minutes. */
+    /**
+     * Puts the resource back in a way that is chosen at random. The operator then meets faults, and has ten minutes.
+     */
     public final void putBackAtRandom(BooleanSupplier workflow) {
         putBack(PutBack.values()[operator.random.nextInt(PutBack.values().length)]);
         resource.getMetadata().setDeletionTimestamp(null);

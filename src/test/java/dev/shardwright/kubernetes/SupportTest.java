@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Versions, quantities, digests, owners. */
+/** Tests versions, quantities, digests and owners. */
 class SupportTest {
     @Test
     void versionsAreOrderedAsReleasesAre() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An earlier operator accepted cluster.initial_master_nodes as an environment variable. The cluster has formed, and the
+ * Release e168811 accepted cluster.initial_master_nodes as an environment variable. The cluster has formed, and the
  * only master loses its volume.
  */
 @DisplayName("Settings that the operator relies on cannot be overridden by accident")

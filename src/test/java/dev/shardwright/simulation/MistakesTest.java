@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Guarantee 6 in random clusters. {@code -Dsimulation.seed} and {@code -Dsimulation.runs} select the stories. */
+/**
+ * Tests in random clusters that a broken spec can always be corrected. {@code -Dsimulation.seed} and
+ * {@code -Dsimulation.runs} select the stories.
+ */
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 class MistakesTest {

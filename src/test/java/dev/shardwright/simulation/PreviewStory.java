@@ -45,7 +45,10 @@ final class PreviewStory {
     /** A change is blocked if no pod has changed for this number of milliseconds, and its status is Stalled. */
     private static final int STALLED_AFTER = 240_000;
 
-    /** The same with any status. Elasticsearch delays the allocation of a replica for minutes. */
+    /**
+     * A change is blocked if no pod has changed for this number of milliseconds, whatever its status is. Elasticsearch
+     * delays the allocation of a replica for minutes.
+     */
     private static final int BLOCKED_AFTER = 1_200_000;
 
     private static final int GIVES_UP_AFTER = 3 * BLOCKED_AFTER;

@@ -263,7 +263,10 @@ enum ScriptedStory {
                 .contains("data-es-master-0, data-es-master-1, data-es-master-2", "es-masters-0");
         d.apply(spec("master: 3, data: 1"));
     }),
-    /** The same, but a volume claim of the renamed master pool exists already, and its content is unknown. */
+    /**
+     * The cluster is applied again with a renamed master pool, but a volume claim of that pool exists already, and its
+     * content is unknown.
+     */
     MASTERS_RENAMED_OVER_VOLUMES_OF_BOTH(spec("master: 3, data: 1"), d -> {
         d.settle();
         d.keepClaim("es", "masters", 0);

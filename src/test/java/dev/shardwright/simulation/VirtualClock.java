@@ -66,7 +66,7 @@ public final class VirtualClock implements InstantSource {
     public void advance(Duration time) {
         long until = now + time.toMillis();
         while (next(until)) {
-            // next() has run the event
+            // The call of next() has run the event.
         }
     }
 }

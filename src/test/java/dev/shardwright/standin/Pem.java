@@ -35,7 +35,7 @@ final class Pem {
 
     private Pem() {}
 
-    /** For a server with this certificate and its key. */
+    /** The context for a server with this certificate and its key. */
     static SSLContext server(Path certificate, Path key) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys(certificate, key), null, null);
@@ -55,7 +55,9 @@ final class Pem {
         return keys.getKeyManagers();
     }
 
-    /** For a client that trusts these authorities. It checks the server's host name only with {@code full}. */
+    /**
+     * The context for a client that trusts these authorities. It checks the server's host name only with {@code full}.
+     */
     static SSLContext client(List<String> authorities, String verificationMode, KeyManager... keys)
             throws IOException, GeneralSecurityException {
         KeyStore store = null;

@@ -38,7 +38,7 @@ final class FakeNodes implements TakeoverApi {
     private final FakeKubernetes api;
     private final Fixture fixture;
 
-    /** By the name of the volume. */
+    /** The roles of each node, by the name of its volume. */
     final Map<String, List<String>> roles = new TreeMap<>();
 
     final Map<String, String> members = new TreeMap<>();

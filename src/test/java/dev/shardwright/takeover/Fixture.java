@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 enum Fixture {
     ECK("eck", "shop", "shop-es-http"),
     ELASTIC_CHART("elastic-chart", "elasticsearch", "elasticsearch-master"),
-    /** With a second release of the chart: two data nodes in the same cluster. */
+    /** The cluster has a second release of the chart with two data nodes. */
     TWO_RELEASES("elastic-chart", "elasticsearch", "elasticsearch-master"),
     BITNAMI("bitnami", "elastic", "wiki-elasticsearch");
 

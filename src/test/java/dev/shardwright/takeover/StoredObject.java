@@ -90,7 +90,7 @@ record StoredObject(Kind<?> kind, ObjectNode json) {
         return with(copy -> copy.withObject("/data").put(key, value));
     }
 
-    /** For example "StatefulSet logs". It never shows the content of a Secret. */
+    /** The kind and the name, for example "StatefulSet logs". It never shows the content of a Secret. */
     @Override
     public String toString() {
         return kind + " " + name();

@@ -223,7 +223,7 @@ final class World implements Time {
         return run(Mode.RUN, true);
     }
 
-    /** Empty if the command was killed directly after this number of writes. */
+    /** Runs the command; the result is empty if it was killed directly after this number of writes. */
     Optional<ExitCode> runKilledAfter(int count, boolean rollback) {
         return runKilledAfter(count, rollback ? Goal.ROLLBACK : Goal.MOVE);
     }

@@ -111,7 +111,7 @@ final class FakeSecurity implements SecurityApi {
                 .collect(Collectors.toSet()));
     }
 
-    /** As an application or an administrator does it. */
+    /** Adds a key, as an application or an administrator does. */
     Authentication.ApiKey addKey(String owner, Set<String> privileges, List<String> mark) {
         return addKey(owner, "file1", privileges, mark);
     }

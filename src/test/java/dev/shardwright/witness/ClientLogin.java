@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 
 /** All that a client is given. It comes only from the Secrets that the documentation tells users to read. */
 record ClientLogin(URI url, String authorization, SSLContext tls) {
-    /** From the Secret of an ElasticUser. */
+    /** Reads a login from the Secret of an ElasticUser. */
     static ClientLogin ofApplication(PlainObject secret) {
         String key = secret.data("api-key");
         return new ClientLogin(

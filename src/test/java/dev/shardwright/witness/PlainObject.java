@@ -19,7 +19,7 @@ record PlainObject(JsonNode json) {
         return json.at(pointer);
     }
 
-    /** Empty if the field is missing. */
+    /** The text of a field; empty if the field is missing. */
     String text(String pointer) {
         return at(pointer).asText("");
     }

@@ -43,7 +43,7 @@ final class RepeatedCheck {
                 .orElseThrow();
     }
 
-    /** Empty if another attempt must follow. */
+    /** Checks once; the result is empty if another attempt must follow. */
     private Optional<String> attempt() {
         try {
             claim.check().accept(kubernetes, resource);

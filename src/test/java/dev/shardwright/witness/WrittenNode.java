@@ -47,7 +47,7 @@ record WrittenNode(JsonNode spec, JsonNode pool) {
                 .toList();
     }
 
-    /** In bytes. Empty if the user has written neither a heap nor a memory limit. */
+    /** The heap in bytes; empty if the user has written neither a heap nor a memory limit. */
     OptionalLong heap() {
         String heap = pool.path("heap").asText("");
         Matcher xmx = AS_IN_XMX.matcher(heap);
@@ -69,7 +69,7 @@ record WrittenNode(JsonNode spec, JsonNode pool) {
         return value.isArray() ? String.join(",", Json.texts(value)) : value.asText();
     }
 
-    /** Only literal values: the source of valueFrom can change while the node runs. */
+    /** The variables with literal values. The source of valueFrom can change while the node runs. */
     private Map<String, String> variables() {
         Map<String, String> variables = new TreeMap<>();
         for (JsonNode variable : container().path("env")) {

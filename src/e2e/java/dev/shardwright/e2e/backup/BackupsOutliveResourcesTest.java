@@ -32,7 +32,7 @@ class BackupsOutliveResourcesTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
 
-    /** In the order of the README's command. */
+    /** The kinds, in the order of the README's command. */
     private static final List<Class<? extends CustomResource<?, ?>>> KINDS =
             List.of(Migration.class, SnapshotSchedule.class, Restore.class, Snapshot.class, SnapshotRepository.class);
 

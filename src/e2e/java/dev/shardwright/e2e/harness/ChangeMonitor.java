@@ -29,7 +29,7 @@ public final class ChangeMonitor implements AutoCloseable {
         return start(cluster, Optional.of(ClusterInUse.fill(cluster)), indices);
     }
 
-    /** The same without the indices of a cluster in use. */
+    /** Creates only these indices, without those of a cluster in use, and starts monitoring. */
     public static ChangeMonitor ofUnused(Cluster cluster, WrittenIndex... indices) {
         return start(cluster, Optional.empty(), indices);
     }

@@ -231,7 +231,7 @@ public final class Cluster {
         return endpoints(Names.httpService(name));
     }
 
-    /** The same for any Service. */
+    /** The names of the pods to which a Service sends new connections. */
     public List<String> endpoints(String service) {
         return namespace
                 .client()

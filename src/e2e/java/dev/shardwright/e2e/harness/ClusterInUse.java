@@ -62,7 +62,7 @@ public final class ClusterInUse {
         return used;
     }
 
-    /** Only data streams, as in a cluster for logs. */
+    /** Creates only data streams, as a cluster for logs has them. */
     public static void fillWithStreams(Cluster cluster) {
         ClusterInUse used = new ClusterInUse(cluster.elastic());
         used.streams();

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Harness.class)
 public @interface EndToEnd {
     /**
-     * For {@code @Order}: slow classes start first, so that the others run in parallel with them. Each class without the
-     * tag {@code full} adds its place in the group, so that its name does not decide which classes share the processors.
+     * Values for {@code @Order}: slow classes start first, so that the others run in parallel with them. Each class
+     * without the tag {@code full} adds its place in the group, so that its name does not decide which classes share
+     * the processors.
      */
     int LONGEST = 100;
 
@@ -25,6 +26,6 @@ public @interface EndToEnd {
 
     int SHORT = 300;
 
-    /** For {@code @Tag}: the test counts requests or compares times, so namespaces of earlier tests must be gone. */
+    /** The tag of a test that counts requests or compares times, so that namespaces of earlier tests must be gone. */
     String MEASURES = "measures";
 }

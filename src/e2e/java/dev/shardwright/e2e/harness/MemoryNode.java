@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** One node of Elasticsearch that the operator does not run, for many changes of the cluster state. It has no TLS. */
 public final class MemoryNode {
-    /** Of the user elastic. */
+    /** The password of the user elastic. */
     public static final String PASSWORD = "not-a-secret";
 
     private static final String POD = "memory-node";

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * references. Pods are left to their StatefulSets.
  */
 public final class NamespaceBackup {
-    /** In the order of a restore. Velero sorts custom resources by their names. */
+    /** The kinds, in the order of a restore. Velero sorts custom resources by their names. */
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             PersistentVolumeClaim.class,
             ServiceAccount.class,

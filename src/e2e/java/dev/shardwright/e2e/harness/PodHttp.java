@@ -45,8 +45,8 @@ final class PodHttp implements AutoCloseable {
     private static final Duration SLOW = Duration.ofSeconds(5);
 
     /**
-     * For a write that is not tried again. The first bulk request of a new node needs seconds of CPU time on each copy,
-     * while other tests use both cores.
+     * The timeout for a write that is not tried again. The first bulk request of a new node needs seconds of CPU time
+     * on each copy, while other tests use both cores.
      */
     private static final RequestConfig SINGLE_WRITE =
             RequestConfig.custom().setResponseTimeout(2, TimeUnit.MINUTES).build();
@@ -66,12 +66,12 @@ final class PodHttp implements AutoCloseable {
         this(namespace, "https", Optional.of(basic(user, password)), trust(authority), keepsConnections);
     }
 
-    /** Without TLS and without authentication. */
+    /** A client without TLS and without authentication. */
     static PodHttp plain(TestNamespace namespace) {
         return new PodHttp(namespace, "http", Optional.empty(), SSLContexts.createDefault(), false);
     }
 
-    /** Without TLS. */
+    /** A client without TLS. */
     static PodHttp plain(TestNamespace namespace, String user, String password) {
         return new PodHttp(namespace, "http", Optional.of(basic(user, password)), SSLContexts.createDefault(), false);
     }

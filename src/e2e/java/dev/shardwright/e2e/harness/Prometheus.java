@@ -57,7 +57,7 @@ public final class Prometheus implements AutoCloseable {
                 .start();
     }
 
-    /** Downloads it if necessary. */
+    /** The path of the program, which is downloaded if necessary. */
     private static String program() throws IOException {
         Process cluster = new ProcessBuilder("sh", "-c", "dev/cluster build prometheus >&2 && dev/cluster bin")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -26,7 +26,7 @@ public final class ResultsPage implements TestExecutionListener {
     private static final String HEADING = "\n## Tests\n";
     private static final int LONGEST_REASON = 300;
 
-    /** In the order of the page. */
+    /** The outcomes, in the order of the page. */
     private enum Outcome {
         FAILED,
         UNFINISHED,
@@ -42,7 +42,7 @@ public final class ResultsPage implements TestExecutionListener {
 
     private static final Result UNFINISHED = new Result(Outcome.UNFINISHED, "");
 
-    /** Null in a run that has no page. */
+    /** The file of the page; null in a run that has none. */
     private final Path page;
 
     private final Map<TestIdentifier, Result> results = new HashMap<>();

@@ -26,7 +26,10 @@ public final class S3Server {
     private static final String POD = "s3-0";
     private static final int PORT = 8080;
     private static final String KEY_ANNOTATION = "shardwright.dev/key";
-    /** Not a valid name, so the kubelet ends the container, and neither pulls an image nor starts another one. */
+    /**
+     * This is not a valid name of an image, so the kubelet ends the container, and neither pulls an image nor starts
+     * another one.
+     */
     private static final String NO_IMAGE = "NO IMAGE";
 
     private final TestNamespace namespace;
@@ -61,8 +64,8 @@ public final class S3Server {
     }
 
     /**
-     * The same with these keys, and with TLS on port 9000. Clusters reach it under a host name by {@link #reachedBy}, and not
-     * by {@link #endpoint}.
+     * Deploys MinIO with these keys, and with TLS on port 9000. Clusters reach it under a host name by
+     * {@link #reachedBy}, and not by {@link #endpoint}.
      */
     public static S3Server minio(TestNamespace namespace, S3Keys keys, String host) {
         return started(

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * and deleted at the end of the run. Each test holds the lock while it uses the cluster, and leaves it green.
  */
 public final class SharedCluster implements AutoCloseable {
-    /** For {@code @ResourceLock}. */
+    /** The name for {@code @ResourceLock}. */
     public static final String LOCK = "shared cluster";
 
     private static final String CONFIGURATION = "/usr/share/elasticsearch/config/elasticsearch.yml";
@@ -54,7 +54,7 @@ public final class SharedCluster implements AutoCloseable {
         return formation;
     }
 
-    /** For tests that need the original pods of the cluster. */
+    /** Discards the cluster if a pod was restarted, for tests that need its original pods. */
     public void discardIfRestarted() {
         if (formation != null && !cluster().incarnations().equals(formation.incarnations())) {
             discard();

@@ -61,7 +61,7 @@ public enum Source {
         return service;
     }
 
-    /** Selects all its pods. */
+    /** The labels that select all its pods. */
     public Map<String, String> podLabels() {
         return podLabels;
     }

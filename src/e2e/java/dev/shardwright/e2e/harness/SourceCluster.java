@@ -29,7 +29,7 @@ import java.util.Map;
  * </ul>
  */
 public final class SourceCluster implements AutoCloseable {
-    /** Of the user reporter in {@link Source#ECK}. No Secret contains it. */
+    /** The password of the user reporter in {@link Source#ECK}. No Secret contains it. */
     public static final String REPORTER_PASSWORD = "password-of-reporter";
 
     /** Elasticsearch copies a shard that has missed more than a tenth of its documents, so a few would not do. */
@@ -113,12 +113,12 @@ public final class SourceCluster implements AutoCloseable {
         return owner;
     }
 
-    /** Of the user elastic. It is empty without security. */
+    /** The password of the user elastic. It is empty without security. */
     public String password() {
         return login.password();
     }
 
-    /** Of the certificate for HTTP. It is empty without security. */
+    /** The authority of the certificate for HTTP. It is empty without security. */
     String authority() {
         return login.authority();
     }

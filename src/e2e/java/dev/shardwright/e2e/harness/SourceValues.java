@@ -103,7 +103,7 @@ final class SourceValues {
                 .formatted(pod, inOneLine(issued.certificatePem()), pod, inOneLine(issued.privateKeyPem()));
     }
 
-    /** For a string of YAML in double quotes. */
+    /** Escapes the line breaks for a string of YAML in double quotes. */
     private static String inOneLine(String pem) {
         return pem.replace("\n", "\\n");
     }

@@ -137,12 +137,12 @@ class ForeignFieldsTest {
                 .keySet()
                 .equals(before.keySet()));
         cluster.awaitGreen();
-        // Not isEqualTo, which would print the keys.
+        // This does not use isEqualTo, which would print the keys.
         assertThat(labelled(cluster).equals(before)).as("same objects and keys").isTrue();
         assertThat(cluster.incarnations()).isEqualTo(pods);
     }
 
-    /** By name: the data of each Secret, and the UID of each other object. */
+    /** The data of each Secret, and the UID of each other object, by name. */
     private static Map<String, Object> labelled(Cluster cluster) {
         return objects(cluster).stream()
                 .collect(Collectors.toMap(

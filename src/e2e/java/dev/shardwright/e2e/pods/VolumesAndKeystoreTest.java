@@ -159,7 +159,7 @@ class VolumesAndKeystoreTest {
                 .withNewMetadata()
                 .withName(KEYS)
                 .endMetadata()
-                // Not stringData: a key that is omitted from stringData would stay in the Secret.
+                // This does not use stringData, because a key that is omitted from it would stay in the Secret.
                 .withData(encoded)
                 .build());
     }

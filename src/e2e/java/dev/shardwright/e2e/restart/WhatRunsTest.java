@@ -127,7 +127,7 @@ class WhatRunsTest {
                         namespace, "get", "service/single-http", "-o=jsonpath={..nodePort} {..externalTrafficPolicy}"))
                 .isEqualTo("30920 Local");
 
-        // An earlier operator left the request in the template, and did not have the annotation.
+        // A release up to 581871e7 left the request in the template, and did not have the annotation.
         Map<String, String> first = cluster.incarnations();
         kubectl(namespace, "patch", SET, "-p", """
                 {"metadata": {"annotations": {"shardwright.dev/ignored-restart": null}},

@@ -12,7 +12,7 @@ import java.time.Duration;
 /** Long faults of a log stack. Each method returns when the fault has ended. Lines can still arrive later. */
 final class LogFaults {
     private static final Duration SOON = Duration.ofMinutes(3);
-    /** More than the 10 MiB after which the kubelet begins a new file. */
+    /** These lines have more than the 10 MiB after which the kubelet begins a new file. */
     private static final int LINES_OF_A_FILE = 12_000;
 
     private final LogStack stack;

@@ -41,7 +41,7 @@ class LogPipelineTest {
     /** After the last fault, programs wait up to a few minutes before they try again. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(10);
 
-    /** For ten minutes: -De2e.outage=600. */
+    /** The duration of the outage. With -De2e.outage=600, it lasts ten minutes. */
     private final Duration outage = Duration.ofSeconds(Long.getLong("e2e.outage", 60));
 
     private final long seed = Long.getLong("e2e.seed", System.nanoTime());

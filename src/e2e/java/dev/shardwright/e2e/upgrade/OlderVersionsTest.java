@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OlderVersionsTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    /** Longer than the probe needs to make a pod unready. */
+    /** This wait is longer than the probe needs to make a pod unready. */
     private static final Duration FAILED_PROBES = Duration.ofSeconds(20);
 
     static Stream<String> versions() {

@@ -142,7 +142,9 @@ class ElasticUserTest {
         guests.await(ElasticUser.class, "b", "Stalled", "True", "NotGranted", SOON);
     }
 
-    /** As after a restore: the Secret has no owner, and the resource has a new UID and no status. */
+    /**
+     * The user comes back as after a restore: the Secret has no owner, and the resource has a new UID and no status.
+     */
     private void aUserThatComesBackKeepsItsPassword() {
         String before = login(home, "by-password");
         home.client()

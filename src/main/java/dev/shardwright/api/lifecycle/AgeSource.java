@@ -1,11 +1,11 @@
 package dev.shardwright.api.lifecycle;
 
-/** From when the age of an index counts. */
+/** The moment from which the age of an index counts. */
 public enum AgeSource {
     /** From the end of the hour, day, week, month or year in its name. */
     Name,
-    /** From its creation. */
+    /** The age counts from the creation of the index. */
     Creation,
-    /** From the date of its newest document. */
+    /** The age counts from the date of the newest document in the index. */
     LastWrite
 }

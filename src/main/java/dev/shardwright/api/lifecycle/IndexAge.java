@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** From when the age of an index counts. */
+/** How the age of an index is determined. */
 @ValidationRule(
         value = "!has(self.pattern) || !has(self.from) || self.from == 'Name'",
         message = "age.pattern has an effect only with age.from Name")

@@ -217,9 +217,9 @@ public record RestoreSpec(
 
     /** What happens to indices that were mounted from another snapshot. */
     public enum MountedIndices {
-        /** They are mounted again. */
+        /** Mounted indices are mounted again. */
         Restore,
-        /** They are not restored. */
+        /** Mounted indices are not restored. */
         Skip
     }
 }

@@ -763,7 +763,7 @@ public enum SnapshotReason implements Reason {
             "a Migration was deleted, and the source stays blocked for writes",
             "the message has the request that allows writes");
 
-    /** What has these reasons. */
+    /** The kinds of resources that report these reasons. */
     public enum Of {
         /** The condition Ready of a SnapshotRepository. */
         Repository,

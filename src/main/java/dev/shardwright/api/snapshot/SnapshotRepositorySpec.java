@@ -119,9 +119,9 @@ public record SnapshotRepositorySpec(
 
     /** What happens to the registration in Elasticsearch when the resource is deleted. Snapshots are always kept. */
     public enum RepositoryDeletion {
-        /** It stays registered. */
+        /** The repository stays registered. */
         Retain,
-        /** It is removed from the cluster; the files are kept. */
+        /** The registration is removed from the cluster; the files are kept. */
         Deregister
     }
 
@@ -228,9 +228,9 @@ public record SnapshotRepositorySpec(
 
         /** Whose identity the nodes have. */
         public enum Type {
-            /** That of a service account. */
+            /** The nodes use the identity of a service account. */
             WorkloadIdentity,
-            /** That of the machine. */
+            /** The nodes use the identity of their machine. */
             ManagedIdentity
         }
     }

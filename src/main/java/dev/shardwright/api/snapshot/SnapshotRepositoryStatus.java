@@ -57,13 +57,12 @@ public record SnapshotRepositoryStatus(
         implements HasConditions {
 
     public SnapshotRepositoryStatus {
-        // Null is kept. It means that an earlier version of the operator, which did not know this field, wrote the
-        // status.
+        // Null is kept. It means that release e168811, which did not know this field, wrote the status.
         ownRegistrations = ownRegistrations == null ? null : Copies.of(ownRegistrations);
         conditions = Copies.of(conditions);
     }
 
-    /** The same with these digests of the operator's own registrations. */
+    /** A copy of this status with these digests of the operator's own registrations. */
     public SnapshotRepositoryStatus withOwnRegistrations(List<String> digests) {
         return SnapshotRepositoryStatusBuilder.builder(this)
                 .ownRegistrations(digests)

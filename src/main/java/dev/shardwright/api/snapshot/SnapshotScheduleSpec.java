@@ -65,7 +65,7 @@ public record SnapshotScheduleSpec(
     public enum ConcurrencyPolicy {
         /** The new run is skipped. */
         Forbid,
-        /** Both run, one after the other, because Elasticsearch queues them. */
+        /** The new run starts although the last one has not ended. Elasticsearch queues them. */
         Allow
     }
 

@@ -66,12 +66,12 @@ public record SnapshotScheduleStatus(
         conditions = Copies.of(conditions);
     }
 
-    /** The same after the indices of this drill were deleted. */
+    /** A copy of this status that records that the indices of a drill were deleted. */
     public SnapshotScheduleStatus withClearedDrill(String restore) {
         return SnapshotScheduleStatusBuilder.builder(this).clearedDrill(restore).build();
     }
 
-    /** The times that count. */
+    /** The cron expression and the time zone that the schedule follows. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FollowedTimes(
             @JsonPropertyDescription("The cron expression.") String schedule,

@@ -2,8 +2,8 @@ package dev.shardwright.api.user;
 
 /** How an application logs in. */
 public enum CredentialType {
-    /** With a user name and a password. */
+    /** The application logs in with a user name and a password. */
     Password,
-    /** With an API key. */
+    /** The application logs in with an API key. */
     ApiKey
 }

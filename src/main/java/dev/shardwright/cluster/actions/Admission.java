@@ -62,7 +62,7 @@ public final class Admission {
         return OF_KUBERNETES.matcher(refusal).find();
     }
 
-    /** Whether the operator's role lacks the right to create pods, as the roles of earlier releases do. */
+    /** Whether the operator's role lacks the right to create pods, as the roles of releases up to f8f6de86 do. */
     static boolean isNotPermitted(String refusal) {
         return refusal.contains("cannot create resource \"pods\"");
     }

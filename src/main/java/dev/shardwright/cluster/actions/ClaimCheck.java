@@ -34,7 +34,7 @@ public final class ClaimCheck {
         this.caches = caches;
     }
 
-    /** By pool: why it must not get more nodes. Other pools may. */
+    /** Why a pool must not get more nodes, by pool. Other pools may. */
     public Map<String, ApplyFailure> check(ElasticCluster cluster, Observation seen, List<PoolTarget> pools) {
         Map<String, ApplyFailure> failures = new LinkedHashMap<>();
         for (PoolTarget pool : pools) {

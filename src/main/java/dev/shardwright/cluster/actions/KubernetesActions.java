@@ -119,8 +119,8 @@ public final class KubernetesActions {
     }
 
     /**
-     * Marks a StatefulSet of an earlier operator version while the spec is not applied, so that a restart that is requested
-     * in the meantime counts. After an error, the next reconcile tries again.
+     * Marks a StatefulSet from a release up to 581871e7 while the spec is not applied, so that a restart that is
+     * requested in the meantime counts. After an error, the next reconcile tries again.
      */
     void markIgnoredRestart(StatefulSet set) {
         if (Labels.annotation(set, Labels.IGNORED_RESTART).isEmpty()) {
@@ -157,7 +157,7 @@ public final class KubernetesActions {
         }
     }
 
-    /** The pod template in it may mount the ConfigMap of an earlier operator version, so it is deleted last. */
+    /** Deletes a revision, and then its ConfigMap: a pod template of release e168811 may mount that. */
     private List<ApplyFailure> dropRevision(ElasticCluster cluster, String name) {
         List<ApplyFailure> failures = delete(cluster, ControllerRevision.class, name);
         return failures.isEmpty() ? delete(cluster, ConfigMap.class, name) : failures;

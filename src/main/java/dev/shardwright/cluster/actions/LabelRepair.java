@@ -67,7 +67,9 @@ public final class LabelRepair {
         return found;
     }
 
-    /** Those of the pools in the spec, and of the nodes in the status: a pool may still have to be removed. */
+    /**
+     * The StatefulSets of the pools in the spec, and of the nodes in the status: a pool may still have to be removed.
+     */
     private Stream<HasMetadata> statefulSets(ElasticCluster cluster, Observation seen) {
         Set<String> observed = names(seen.statefulSets().stream());
         String prefix = cluster.getMetadata().getName() + "-";

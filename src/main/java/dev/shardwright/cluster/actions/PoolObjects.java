@@ -32,7 +32,7 @@ final class PoolObjects {
     private final Map<String, Revision> revisions = new HashMap<>();
 
     /**
-     * Creates them.
+     * Prepares the objects of the pools of one cluster.
      *
      * @param formed whether the cluster has formed, and nothing of that is left to do
      * @param registry the registry of the official images
@@ -94,7 +94,7 @@ final class PoolObjects {
                 .or(() -> recorded ? Optional.empty() : TakeoverStatefulSet.clusterOf(seen.statefulSets()));
     }
 
-    /** The ConfigMap that a pod template of an earlier operator version mounts, if it was deleted. */
+    /** The ConfigMap that a pod template of release e168811 mounts, if it was deleted. */
     Optional<DesiredObject<ConfigMap>> missingFiles(PoolTarget target) {
         String name = revisionName(target);
         boolean missing = seen.configMap(name).isEmpty()
@@ -108,7 +108,7 @@ final class PoolObjects {
         return target.pool().map(pool -> DesiredObject.of(ConfigMap.class, ConfigMaps.files(cluster, pool, name)));
     }
 
-    /** StatefulSets of an earlier operator version, changed so that new pods cannot form a second cluster. */
+    /** The StatefulSets of release e168811, changed so that new pods cannot form a second cluster. */
     List<DesiredObject<StatefulSet>> withoutBootstrapSettings() {
         return seen.statefulSets().stream()
                 .filter(set -> formed && PoolStatefulSet.canFormCluster(set))

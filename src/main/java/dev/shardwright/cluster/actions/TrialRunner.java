@@ -242,8 +242,8 @@ final class TrialRunner {
     }
 
     /**
-     * One for each revision that pods have, because an earlier change may be half done. The cached pods have no resources. A pod
-     * from the API server also has what admission has added to it.
+     * Returns one replacement for each revision that pods have, because an earlier change may be half done. The cached
+     * pods have no resources. A pod from the API server also has what admission has added to it.
      */
     private List<Replacement> replacements(NodePool pool) {
         List<Pod> pods = pods(pool);

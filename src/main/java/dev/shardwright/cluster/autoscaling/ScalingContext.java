@@ -37,7 +37,7 @@ record ScalingContext(NodePool pool, ElasticCluster cluster, Observation seen, P
         return plan.nodes().stream().filter(n -> n.pool().equals(pool.name())).toList();
     }
 
-    /** When the size last changed. If this is unknown, the current time, so that the cooldown starts again. */
+    /** When the size last changed. If this is unknown, it is the current time, so that the cooldown starts again. */
     Instant lastScale() {
         return time(AutoscalingStatus::lastScaleTime).orElse(now);
     }

@@ -91,7 +91,7 @@ public final class Advice {
         return find(FOR_KUBERNETES, cause).map(advice -> join(cause, advice)).orElse(cause);
     }
 
-    /** Both as two sentences. */
+    /** Joins a cause and its advice as two sentences. */
     public static String join(String cause, String advice) {
         return cause.replaceAll("[.:\\s]+$", "") + ". " + advice;
     }

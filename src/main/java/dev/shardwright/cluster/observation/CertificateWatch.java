@@ -78,7 +78,7 @@ public final class CertificateWatch {
 
     /**
      * The serial numbers (lower-case hexadecimal) of the certificates that each of these nodes uses. A node that did
-     * not report them recently has none. Empty if no node was asked yet. Does not block.
+     * not report them recently has none. The result is empty if no node was asked yet. Does not block.
      *
      * @param running every node that runs, see {@link RunningNode#of}
      */

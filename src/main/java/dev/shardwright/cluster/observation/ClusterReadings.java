@@ -62,7 +62,7 @@ public final class ClusterReadings {
     private enum Part {
         HEALTH,
         VIEW,
-        /** Contains a view, too. */
+        /** The details contain a view, too. */
         DETAILS,
         VERSIONS,
         DYNAMIC_SETTINGS
@@ -72,11 +72,11 @@ public final class ClusterReadings {
     public enum Depth {
         /** Only what is due: for a cluster without changes. */
         BUDGET,
-        /** Health and view. */
+        /** The health and the view are read. */
         MEMBERS,
         /** Health, view, shards and settings. */
         SHARDS,
-        /** Also disks and the sizes of shards. */
+        /** The disks and the sizes of shards are read, too. */
         SIZES;
 
         boolean hasDetails() {

@@ -12,7 +12,7 @@ import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 final class CurrentStateRule {
     private CurrentStateRule() {}
 
-    /** The state of a node that is not the master must have the numbers of the health, which always comes from the master. */
+    /** The state of another node than the master must have the numbers of the health, which comes from the master. */
     static boolean agreesWith(ClusterHealth health, ClusterView view, ShardTable shards) {
         long initializing = count(shards, State.INITIALIZING);
         long unassigned = count(shards, State.UNASSIGNED);

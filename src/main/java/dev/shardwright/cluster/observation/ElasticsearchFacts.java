@@ -266,7 +266,7 @@ public record ElasticsearchFacts(
         return new ElasticsearchFacts(known, pollFailure, failure);
     }
 
-    /** The same facts without shards and settings. */
+    /** A copy of these facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
         return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure);
     }

@@ -39,7 +39,7 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
         ACTIVE(Duration.ofSeconds(1), Depth.MEMBERS),
         /** Health, nodes, shards and settings every second, because nodes are restarted. */
         RESTARTING(Duration.ofSeconds(1), Depth.SHARDS),
-        /** Also disks and the sizes of shards, because shards may have to move. */
+        /** The polls also read disks and the sizes of shards, because shards may have to move. */
         CHANGING(Duration.ofSeconds(1), Depth.SIZES);
 
         private final Duration interval;

@@ -48,7 +48,10 @@ final class ElasticsearchReader {
         }
     }
 
-    /** See {@link ClusterReadings#healthChanged}. An internal error counts as a change, and the poll then reports it. */
+    /**
+     * Whether the health has changed, according to {@link ClusterReadings#healthChanged}. An internal error counts as a
+     * change, and the poll then reports it.
+     */
     boolean healthChanged(Target target) {
         try {
             return readings.healthChanged(connection(target));
@@ -58,7 +61,7 @@ final class ElasticsearchReader {
         }
     }
 
-    /** See {@link ClusterReadings#detailsTook}. */
+    /** Returns {@link ClusterReadings#detailsTook}. */
     Duration detailsTook() {
         return readings.detailsTook();
     }
@@ -85,7 +88,7 @@ final class ElasticsearchReader {
         return connection;
     }
 
-    /** Also cancels requests in progress. */
+    /** Closes the connection, and cancels requests in progress. */
     synchronized void close() {
         closed = true;
         connection.ifPresent(ElasticsearchApi.Connection::close);

@@ -97,7 +97,7 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
         return error;
     }
 
-    /** Without the general parts of common errors. */
+    /** The text of an error without the general parts of common errors. */
     private static String shorter(String error) {
         return ShortText.of(
                 error.replaceAll(

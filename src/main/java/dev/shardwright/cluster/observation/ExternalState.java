@@ -13,10 +13,12 @@ import java.util.Optional;
 /** Data about a cluster that is not in its own objects. The methods do not block. */
 public interface ExternalState {
 
-    /** By name of the StatefulSet: why Kubernetes did not create one of its pods. */
+    /** Why Kubernetes did not create a pod, by the name of its StatefulSet. */
     Map<String, Observation.CreationFailure> creationFailures(List<StatefulSet> statefulSets);
 
-    /** By UID of these pods and volume claims: the last event of each reason. An object without events is left out. */
+    /**
+     * The last event of each reason, by the UID of these pods and volume claims. An object without events is left out.
+     */
     Map<String, List<ObjectEvent>> events(List<? extends HasMetadata> objects);
 
     /** The Secrets in the spec, by name; empty if a Secret does not exist. */

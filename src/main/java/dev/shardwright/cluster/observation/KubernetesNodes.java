@@ -101,7 +101,10 @@ public final class KubernetesNodes implements AutoCloseable {
         }
     }
 
-    /** Empty if the operator may not read Kubernetes nodes. If it loses the permission, it keeps the known zones. */
+    /**
+     * The informer, which is started if necessary; empty if the operator may not read Kubernetes nodes. If it loses the
+     * permission, it keeps the known zones.
+     */
     private synchronized Optional<SharedIndexInformer<Node>> started() {
         if (informer == null && !clock.instant().isBefore(askAgainAt)) {
             try {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * With what the nodes of one cluster were started: each process is asked once. This only serves a report, so a failure does
- * not fail the poll. Not thread-safe.
+ * Reads the setup with which the nodes of one cluster were started: each process is asked once. This only serves a
+ * report, so a failure does not fail the poll. Not thread-safe.
  */
 final class NodeSetups {
     private static final Duration RETRY = Duration.ofSeconds(30);

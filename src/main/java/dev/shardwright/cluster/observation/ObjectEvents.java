@@ -57,7 +57,7 @@ public final class ObjectEvents {
         return List.of(ofPods, ofClaims);
     }
 
-    /** See {@link ExternalState#events}. */
+    /** Implements {@link ExternalState#events}. */
     Map<String, List<ObjectEvent>> of(List<? extends HasMetadata> objects) {
         Map<String, List<ObjectEvent>> events = new HashMap<>();
         for (HasMetadata object : objects) {

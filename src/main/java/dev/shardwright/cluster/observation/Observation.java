@@ -109,7 +109,7 @@ public record Observation(
         return with(elasticsearch, generation, change);
     }
 
-    /** The same observation with other facts from Elasticsearch. */
+    /** A copy of this observation with other facts from Elasticsearch. */
     public Observation with(ElasticsearchFacts facts) {
         return with(facts, secureSettings, secureSettingsChange);
     }

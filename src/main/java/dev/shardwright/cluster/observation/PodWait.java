@@ -32,7 +32,7 @@ public record PodWait(Cause cause, String message, Instant until) {
     /** These events have the type Normal, also if no volume will ever come. */
     private static final Set<String> WITHOUT_VOLUME = Set.of("FailedBinding", "ExternalProvisioning");
 
-    /** What is missing. */
+    /** What the pod waits for. */
     public enum Cause {
         /** The pod is not scheduled. */
         HOST,

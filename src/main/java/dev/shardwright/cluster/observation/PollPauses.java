@@ -8,7 +8,7 @@ final class PollPauses {
     /** The first poll of a steady cluster waits up to this long: an operator that starts has to poll all clusters. */
     private static final Duration FIRST_SPREAD = Duration.ofSeconds(3);
 
-    /** It limits steps that have no effect and are requested again and again. */
+    /** This pause limits steps that have no effect and are requested again and again. */
     private static final Duration AFTER_STEPS = Duration.ofSeconds(1);
 
     /** A node that is back, or a cluster that is green again, is noticed within this time. */

@@ -21,7 +21,7 @@ public interface PollScheduler extends AutoCloseable {
     /** A number from 0 to 1. */
     double random();
 
-    /** No timer ends afterwards. */
+    /** Closes the scheduler. No timer ends afterwards. */
     @Override
     void close();
 }

@@ -58,7 +58,7 @@ record PollState(
     /** Replaces the timer. Its end is the event {@link #timerEnded}. */
     record SetTimer(Duration delay) implements Action {}
 
-    /** Its end is the event {@link #checked}. */
+    /** Checks the health of the cluster. The end of the check is the event {@link #checked}. */
     record CheckHealth(Target target) implements Action {}
 
     /** Runs the steps, if there are any, and then reads. Its end is the event {@link #polled}. */

@@ -85,7 +85,7 @@ public final class ShardTable {
         return assigned;
     }
 
-    /** The same for one index. */
+    /** The number of copies of one index that are on nodes. */
     public long assigned(String name) {
         Index index = byIndex.get(name);
         return index == null ? 0 : index.assigned;

@@ -27,8 +27,8 @@ public final class VolumeClaims {
     }
 
     /**
-     * Whether a claim still has the label from an earlier operator version that Argo CD uses to track it. If a user has
-     * set the label again, the operator does not change it.
+     * Whether a claim still has the label from release e168811 that Argo CD uses to track it. If a user has set the
+     * label again, the operator does not change it.
      */
     public static boolean isTracked(PersistentVolumeClaim claim) {
         Map<String, String> labels = claim.getMetadata().getLabels();

@@ -11,12 +11,15 @@ import java.util.List;
  * @param after the new value, in the same way
  */
 public record ChangedField(String path, String before, String after) {
-    /** In place of the value of a field that the spec does not have. */
+    /** The text in place of the value of a field that the spec does not have. */
     public static final String UNSET = "(not set)";
 
     private static final int MOST_IN_SUMMARY = 5;
 
-    /** For example {@code spec.nodePools[data].heap: 4Gi -> 8Gi}, or {@code spec.secureSettings: changed}. */
+    /**
+     * Describes the change, for example {@code spec.nodePools[data].heap: 4Gi -> 8Gi}, or
+     * {@code spec.secureSettings: changed}.
+     */
     public String text() {
         return path + ": " + (before == null ? "changed" : before + " -> " + after);
     }

@@ -31,11 +31,11 @@ public record ChildObject<T extends HasMetadata>(
         AfterPods,
         /** The operator, when the plan or the credentials ask for it. */
         ByPlan,
-        /** Kubernetes, for a StatefulSet. */
+        /** Kubernetes creates the object for a StatefulSet. */
         Kubernetes
     }
 
-    /** The name of the object of one cluster. Only for objects that each cluster has once. */
+    /** The name of the object of one cluster. Call this only for objects that each cluster has once. */
     public String nameFor(ElasticCluster cluster) {
         return name.replace(CLUSTER, cluster.getMetadata().getName());
     }

@@ -101,7 +101,7 @@ public final class ChildObjects {
         return ALL;
     }
 
-    /** Those that the operator writes at that time. */
+    /** The kinds of child objects that this writer creates. */
     public static Stream<ChildObject<?>> writtenBy(Writer writer) {
         return ALL.stream().filter(child -> child.writer() == writer);
     }

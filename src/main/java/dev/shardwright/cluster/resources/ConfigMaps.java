@@ -41,7 +41,7 @@ public final class ConfigMaps {
                 .toList();
     }
 
-    /** The files for pods of an earlier operator version. Newer pods have them in their template. */
+    /** The files for pods of release e168811. Newer pods have them in their template. */
     public static ConfigMap files(ElasticCluster cluster, NodePool pool, String name) {
         return new ConfigMapBuilder()
                 .withMetadata(Ownership.metadata(cluster, name)

@@ -22,7 +22,7 @@ public final class DisruptionBudgets {
 
     /** Which pods of a budget Kubernetes may evict. */
     public enum Evictions {
-        /** No pod that runs. */
+        /** No pod that runs may be evicted. */
         NONE,
         /** One pod, if all others are ready. */
         ONE,

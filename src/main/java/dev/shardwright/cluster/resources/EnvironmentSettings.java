@@ -97,9 +97,9 @@ public final class EnvironmentSettings {
     }
 
     /**
-     * The same template, but its pods cannot form a second cluster when their volume is lost. Earlier operator versions
-     * accepted such variables, and the variables in envFrom are unknown: entries in env override them. Running pods do
-     * not change.
+     * Changes a template so that its pods cannot form a second cluster when their volume is lost. Release e168811
+     * accepted variables that allow this, and the variables in envFrom are unknown: entries in env override them.
+     * Running pods do not change.
      */
     static PodTemplateSpec withoutBootstrapSettings(PodTemplateSpec template) {
         return canFormCluster(template)

@@ -110,7 +110,9 @@ public final class OwnedSettings {
         return name.equals(DEFAULT_FILE_REALM) ? Optional.empty() : whyOutsideConfig(name, zones);
     }
 
-    /** The same for a variable, the command line or the keystore. */
+    /**
+     * Why a user may not set a setting in a variable, on the command line or in the keystore; empty if it is allowed.
+     */
     public static Optional<String> whyOutsideConfig(String name, boolean zones) {
         if (name.contains("${")) {
             return Optional.of("a placeholder in a name can stand for any setting");

@@ -120,7 +120,7 @@ public final class PodFiles {
         return roles(template.getMetadata().getAnnotations(), Labels.FILE + SETTINGS);
     }
 
-    /** The same for nodes whose files are in a ConfigMap, as in earlier operator versions. */
+    /** The roles of nodes whose files are in a ConfigMap, as in release e168811. */
     public static List<String> roles(ConfigMap files) {
         return roles(files.getData(), SETTINGS);
     }

@@ -149,7 +149,10 @@ final class PodVolumes {
         elasticsearch.add(mount(name, path, true));
     }
 
-    /** Only the prepare container mounts it. Elasticsearch reads the keystore that this container creates. */
+    /**
+     * Adds the volume with the secure settings, which only the prepare container mounts. Elasticsearch reads the
+     * keystore that this container creates.
+     */
     private void secureSettings(String secret) {
         secretVolume("secure-settings", secret);
         prepare.add(mount("secure-settings", PodPaths.SECURE_SETTINGS, true));

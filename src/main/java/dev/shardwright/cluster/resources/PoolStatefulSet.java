@@ -181,7 +181,7 @@ public final class PoolStatefulSet {
                 .build();
     }
 
-    /** These labels are not part of the revision: running pods get them by a patch. */
+    /** Adds labels to a template that are not part of the revision: running pods get them by a patch. */
     private static PodTemplateSpec labelled(ElasticCluster cluster, String pool, PodTemplateSpec template) {
         ObjectMetaBuilder builder = new ObjectMetaBuilder(SpecMetadata.applyTo(cluster, template.getMetadata()));
         ObjectMeta metadata = cluster.getSpec().http().service().pools().contains(pool)

@@ -5,7 +5,10 @@ import java.util.List;
 
 /** What the readiness port of Elasticsearch does in each version. A version that cannot be read may have any defect. */
 public final class ReadinessPort {
-    /** For the minor versions before 9.3 that have one: the first patch that is known to stay ready after a restore. */
+    /**
+     * The first patch that is known to stay ready after a restore, for each minor version before 9.3 that has such a
+     * patch.
+     */
     private static final List<ElasticVersion> CORRECTED =
             List.of(new ElasticVersion(8, 19, 10), new ElasticVersion(9, 1, 10), new ElasticVersion(9, 2, 4));
 

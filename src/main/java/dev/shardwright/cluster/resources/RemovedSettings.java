@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * cannot set in either way are left out, see {@link OwnedSettings}.
  */
 public final class RemovedSettings {
-    /** By major version. A * stands for any characters. */
+    /** The patterns of the settings that each major version has removed. A * stands for any characters. */
     private static final Map<Integer, List<Pattern>> REMOVED = Map.of(8, patterns("""
             bootstrap.system_call_filter
             client.transport.*

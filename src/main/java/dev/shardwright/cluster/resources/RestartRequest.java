@@ -9,11 +9,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Optional;
 
 /**
- * The request of {@code kubectl rollout restart}: an annotation in the pod template of a StatefulSet. New pods get it, so
- * a pod without its value is one that was not restarted yet, and the operator needs to remember nothing.
+ * The request of {@code kubectl rollout restart}: an annotation in the pod template of a StatefulSet. New pods get it,
+ * so a pod without its value is one that was not restarted yet, and the operator needs to remember nothing.
  *
- * <p>Earlier versions of the operator ignored the annotation. {@link Labels#IGNORED_RESTART} has the value that was there
- * when this version first saw the StatefulSet. No clock decides, because the time in the value is that of the client.
+ * <p>Releases up to 581871e7 ignored the annotation. {@link Labels#IGNORED_RESTART} has the value that was there when a
+ * later release first saw the StatefulSet. No clock decides, because the time in the value is that of the client.
  */
 public final class RestartRequest {
     private static final String KEY = Labels.RESTARTED_AT;
@@ -37,7 +37,7 @@ public final class RestartRequest {
                 .orElse(in(set.getSpec().getTemplate()).orElse(NONE));
     }
 
-    /** The same for a StatefulSet that may be new. */
+    /** The value of {@link Labels#IGNORED_RESTART} for a StatefulSet that may not exist yet. */
     static String ignored(Optional<StatefulSet> set) {
         return set.map(RestartRequest::ignored).orElse(NONE);
     }

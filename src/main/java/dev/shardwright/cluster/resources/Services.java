@@ -51,7 +51,7 @@ public final class Services {
         return http(cluster, selector);
     }
 
-    /** The same with all nodes, for the time until those of http.service.pools can take the requests. */
+    /** The Service for clients with all nodes, for the time until those of http.service.pools can take the requests. */
     public static Service httpOfAllNodes(ElasticCluster cluster) {
         return http(cluster, Labels.selector(cluster.getMetadata().getName()));
     }

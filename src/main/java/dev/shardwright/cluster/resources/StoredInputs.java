@@ -30,7 +30,10 @@ public final class StoredInputs {
 
     private StoredInputs() {}
 
-    /** The inputs of the revision with this digest. Empty if they were not stored, for example by an earlier release. */
+    /**
+     * The inputs of the revision with this digest. The result is empty if they were not stored: releases up to f8f6de86
+     * did not store them.
+     */
     public static Optional<PodInputs> find(
             Collection<ControllerRevision> records, ElasticCluster cluster, String pool, String digest) {
         String name = Revision.nameOf(cluster, pool, digest);
@@ -40,7 +43,10 @@ public final class StoredInputs {
                 .flatMap(StoredInputs::of);
     }
 
-    /** The inputs in a ControllerRevision. Empty if it has none, or if they do not have the digest in its name. */
+    /**
+     * The inputs in a ControllerRevision. The result is empty if it has none, or if they do not have the digest in its
+     * name.
+     */
     public static Optional<PodInputs> of(ControllerRevision record) {
         try {
             PodInputs inputs =

@@ -53,7 +53,7 @@ public record TrialRecord(List<String> started, Result last) {
             return state == State.Failed && !pod.isEmpty();
         }
 
-        /** The same result, found again. */
+        /** A copy of this result with the time at which it was found again. */
         Result confirmed(String time) {
             return new Result(revision, state, message, time, pod, inputs);
         }
@@ -88,7 +88,7 @@ public record TrialRecord(List<String> started, Result last) {
                 .filter(result -> result.state() != null && result.state() != State.Running);
     }
 
-    /** The same record with more revisions that are known to start. The oldest ones are dropped. */
+    /** A copy of this record with more revisions that are known to start. The oldest ones are dropped. */
     public TrialRecord withStarted(Collection<String> revisions) {
         List<String> all = new ArrayList<>(started);
         all.removeAll(revisions);

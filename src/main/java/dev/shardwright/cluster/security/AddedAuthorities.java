@@ -34,7 +34,7 @@ record AddedAuthorities(Map<String, List<String>> bySource) {
     /** One line for each source: its digest, and the digests of its certificates. */
     private static final String SOURCES = "sources";
 
-    /** Those in a stored Secret, in which {@code file} is the key that nodes read. */
+    /** The added authorities in a stored Secret, in which {@code file} is the key that nodes read. */
     static AddedAuthorities in(Optional<Secret> secret, String file) {
         Map<String, List<String>> bySource = new LinkedHashMap<>();
         SecretData.text(secret, SOURCES).ifPresent(sources -> {
@@ -55,8 +55,8 @@ record AddedAuthorities(Map<String, List<String>> bySource) {
     }
 
     /**
-     * Those that the spec asks for. A new entry that cannot be used keeps the certificates of the entries that the same
-     * edit removed, because it may be their new name with a mistake.
+     * The added authorities that the spec asks for. A new entry that cannot be used keeps the certificates of the
+     * entries that the same edit removed, because it may be their new name with a mistake.
      *
      * @param field the path of the list in the spec, for messages
      */

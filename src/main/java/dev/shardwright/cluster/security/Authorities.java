@@ -65,7 +65,7 @@ record Authorities(
         return new Authorities(current, Optional.empty(), Optional.empty(), trigger, Optional.empty());
     }
 
-    /** With an authority for client certificates in each pair that lacks one. */
+    /** A copy with an authority for client certificates in each pair that lacks one. */
     Authorities withClients(String cluster, CertificateChecks checks, Instant now) {
         return new Authorities(
                 current.withClient(cluster, checks, now),
@@ -76,8 +76,8 @@ record Authorities(
     }
 
     /**
-     * The authorities for transport certificates in PEM format, first the one that signs. Without their issuers: every
-     * certificate below a trusted one can join the cluster.
+     * The authorities for transport certificates in PEM format, first the one that signs. Their issuers are left out,
+     * because every certificate below a trusted one can join the cluster.
      */
     String trustedTransport() {
         return together(

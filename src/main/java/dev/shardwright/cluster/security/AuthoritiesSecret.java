@@ -26,7 +26,7 @@ final class AuthoritiesSecret {
 
     private AuthoritiesSecret() {}
 
-    /** Reads them. Empty if a part is missing or not valid. */
+    /** Reads the authorities from their Secret. The result is empty if a part is missing or not valid. */
     static Optional<Authorities> read(Secret secret, CertificateChecks checks) {
         Optional<AuthorityPair> current = pair(secret, CURRENT, checks);
         Optional<AuthorityPair> next = pair(secret, NEXT, checks);

@@ -36,7 +36,7 @@ record CertificateIssuer(
         return ofNodes(stored, authority, authorities.trustedHttp(), request);
     }
 
-    /** Empty if there is no authority for clients. */
+    /** The client certificate, which is renewed if necessary; empty if there is no authority for clients. */
     Optional<StoredCertificate> client(StoredCertificate stored, LeafRequest names) {
         return authorities
                 .current()

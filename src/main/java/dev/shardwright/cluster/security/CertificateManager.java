@@ -65,14 +65,15 @@ final class CertificateManager {
     }
 
     /**
-     * The result.
+     * What a reconcile of the certificates has decided.
      *
      * @param secrets the Secrets in the order in which they must be written: authorities before the certificates that
      *     they sign
      * @param trusted the trusted authorities for the HTTP port in PEM format
      * @param pinned the user's own HTTP certificate
      * @param statuses the entries for the status
-     * @param rotating whether a replacement of the authorities or of the user's certificate waits until nodes have loaded certificates
+     * @param rotating whether a replacement of the authorities or of the user's certificate waits until nodes have
+     *     loaded certificates
      */
     record Result(
             List<Secret> secrets,

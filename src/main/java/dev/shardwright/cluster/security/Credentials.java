@@ -48,7 +48,7 @@ public record Credentials(
         List<Problem> problems,
         List<Problem> warnings) {
 
-    /** The superuser. */
+    /** The name of the superuser. */
     public static final String ELASTIC_USER = "elastic";
 
     /** The name of the operator's own user in Elasticsearch. */
@@ -87,7 +87,7 @@ public record Credentials(
         return with(Stream.concat(problems.stream(), Stream.of(problem)).toList(), warnings);
     }
 
-    /** The same with one more warning, after the others. */
+    /** A copy of these credentials with one more warning, after the others. */
     public Credentials withWarning(Problem warning) {
         return with(
                 problems, Stream.concat(warnings.stream(), Stream.of(warning)).toList());

@@ -26,7 +26,7 @@ public record HttpCertificateCopy(
         Optional<StoredCertificate> copy, Optional<Problem> warning, Optional<Problem> problem) {
     private static final String FIELD = "spec.http.tls.secretName: ";
 
-    /** As long before the end as the alert CertificateEnds fires. */
+    /** A warning begins this long before a certificate ends, which is when the alert CertificateEnds fires. */
     private static final Duration NOTICE = Duration.ofDays(30);
 
     /** A tool that renews a short-lived certificate does so before this part of its lifetime is left. */

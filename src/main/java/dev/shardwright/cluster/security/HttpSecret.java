@@ -73,7 +73,7 @@ public record HttpSecret(StoredCertificate own, Optional<String> added, Optional
                 .isPresent();
     }
 
-    /** All of ca.crt. */
+    /** The whole content of ca.crt. */
     Optional<String> trust() {
         return own.trust().map(first -> first + endOfTrust());
     }

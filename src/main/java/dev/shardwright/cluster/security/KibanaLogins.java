@@ -33,8 +33,8 @@ public final class KibanaLogins {
     private KibanaLogins() {}
 
     /**
-     * Passwords by user name. Empty if the Secret does not belong to this Kibana. Other names than those of this Kibana, and
-     * passwords that the file realm cannot have, are left out: they must not affect the cluster.
+     * Passwords by user name. The result is empty if the Secret does not belong to this Kibana. Other names than those
+     * of this Kibana, and passwords that the file realm cannot have, are left out: they must not affect the cluster.
      */
     public static Map<String, String> in(Kibana kibana, Optional<Secret> secret) {
         Optional<Secret> own = secret.filter(s -> Ownership.by(kibana, s));

@@ -13,14 +13,17 @@ public enum OperatorRole {
             """),
 
     /**
-     * For the API keys of ElasticUsers. Reading roles is named by its action: version 7 has no privilege read_security,
-     * and drops a role with a privilege that it does not know.
+     * The role for the API keys of ElasticUsers. Reading roles is named by its action: version 7 has no privilege
+     * read_security, and drops a role with a privilege that it does not know.
      */
     API_KEYS("shardwright_api_keys", """
             cluster: [manage_api_key, grant_api_key, 'cluster:admin/xpack/security/role/get']
             """),
 
-    /** For ClusterContents: settings, templates, pipelines, policies, roles and indices, but no documents. */
+    /**
+     * The role for ClusterContents: it manages settings, templates, pipelines, policies, roles and indices, but no
+     * documents.
+     */
     CONTENT("shardwright_content", """
             cluster: [all]
             indices:
@@ -36,12 +39,12 @@ public enum OperatorRole {
         this.definition = definition;
     }
 
-    /** Its name in Elasticsearch. */
+    /** The name of the role in Elasticsearch. */
     public String roleName() {
         return roleName;
     }
 
-    /** Its entry in roles.yml. */
+    /** The entry of the role in roles.yml. */
     String yaml() {
         return roleName + ":\n" + definition.indent(2);
     }

@@ -44,8 +44,8 @@ final class OwnUsers {
     }
 
     /**
-     * The generated Secret of elastic without its password, because the operator may not delete Secrets. Empty if there is
-     * none. The key stays: an apply does not remove a key that a user has changed.
+     * The generated Secret of elastic without its password, because the operator may not delete Secrets. The result is
+     * empty if there is none. The key stays: an apply does not remove a key that a user has changed.
      *
      * @param supplied the Secret that has the password now
      */
@@ -61,7 +61,10 @@ final class OwnUsers {
                         basicAuth(secret, Map.of(USERNAME, Credentials.ELASTIC_USER, PASSWORD, "", "note", note)));
     }
 
-    /** It also has the password for checks of roles, once {@link #logins} has needed it. */
+    /**
+     * The Secret of the operator's user. It also has the password for checks of roles, once {@link #logins} has needed
+     * it.
+     */
     Secret operator() {
         return basicAuth(Names.operatorUser(name), operator);
     }

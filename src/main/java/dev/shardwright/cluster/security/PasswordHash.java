@@ -35,8 +35,8 @@ public final class PasswordHash {
     }
 
     /**
-     * The same, but fast. Use it only for a password from {@link Passwords#generate}, which is too long and random to
-     * be guessed.
+     * Hashes a password quickly. Use it only for a password from {@link Passwords#generate}, which is too long and
+     * random to be guessed.
      *
      * @throws InvalidPasswordException if the password is empty or longer than 72 bytes in UTF-8
      */
@@ -71,7 +71,9 @@ public final class PasswordHash {
         return OpenBSDBCrypt.generate(VERSION, bytes, salt, cost);
     }
 
-    /** Whether the hash belongs to this password. False for hashes in another format or with another cost. */
+    /**
+     * Whether the hash belongs to this password. The result is false for hashes in another format or with another cost.
+     */
     public static boolean matches(String password, String hash) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         // The cost is part of the hash: with a high cost, the check could take hours.

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * each password together with its hash. Only a password without such a digest is verified or hashed.
  */
 final class RealmHashes {
-    /** 128 bits. */
+    /** The number of hexadecimal digits in a digest, which are 128 bits. */
     private static final int DIGEST_LENGTH = 32;
 
     private final Map<String, String> stored = new HashMap<>();

@@ -32,7 +32,7 @@ final class RealmSecret {
     private static final String USERS_ROLES = UserFile.USERS_ROLES;
     private static final String ROLES = "roles.yml";
 
-    /** See {@link RealmHashes}. Elasticsearch does not read it. */
+    /** The key of the Secret with the digests of {@link RealmHashes}. Elasticsearch does not read it. */
     private static final String DIGESTS = "digests";
 
     /** The names of the users of other resources. Elasticsearch does not read it. */
@@ -87,7 +87,7 @@ final class RealmSecret {
         Set<String> added = before.getOrDefault(ADDED, "").lines().collect(Collectors.toSet());
         List<RealmUser> users = file.users().stream()
                 .filter(user -> !RealmNames.isOwnUser(user.name()) && !added.contains(user.name()))
-                // Realms of earlier releases do not list these as added.
+                // Realms of releases up to 5b8961f7 do not list these as added.
                 .filter(user -> !user.name().startsWith(KibanaNames.USER_PREFIX))
                 .map(user -> new RealmUser(user.name(), user.hash(), roles.getOrDefault(user.name(), List.of())))
                 .toList();
@@ -134,8 +134,8 @@ final class RealmSecret {
     }
 
     /**
-     * The stored Secret without the passwords and roles that ElasticUsers have lost. Nothing is added to it. Empty if they
-     * have lost nothing.
+     * The stored Secret without the passwords and roles that ElasticUsers have lost. Nothing is added to it. The result
+     * is empty if they have lost nothing.
      *
      * @param valid the logins of all ElasticUsers
      */
@@ -181,7 +181,7 @@ final class RealmSecret {
                 .collect(Collectors.joining());
     }
 
-    /** It includes the files, so that manual changes of them are replaced. */
+    /** The annotation includes a digest of the files, so that manual changes of them are replaced. */
     private String annotation(String sources, Map<String, String> files) {
         return sources + "." + digest.of(files.toString());
     }

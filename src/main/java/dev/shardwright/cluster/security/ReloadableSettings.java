@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * of remote clusters. Other entries need a restart.
  */
 final class ReloadableSettings {
-    /** Since 8.13. */
+    /** The credentials of remote clusters can be reloaded since version 8.13. */
     private static final Pattern REMOTE_CREDENTIALS = Pattern.compile("cluster[.]remote[.][^.]+[.]credentials");
 
     private ReloadableSettings() {}

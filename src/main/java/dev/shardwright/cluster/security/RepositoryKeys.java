@@ -86,15 +86,15 @@ public final class RepositoryKeys {
      * @param azureClients the Azure clients that have settings in the current pod templates
      */
     public record RepositoryNeeds(boolean any, Map<String, String> keystore, Set<String> azureClients) {
-        /** For a cluster without repositories. */
+        /** The needs of a cluster without repositories. */
         public static final RepositoryNeeds NONE = new RepositoryNeeds(false, Map.of());
 
-        /** For a cluster whose pods have no settings of Azure clients. */
+        /** The needs of a cluster whose pods have no settings of Azure clients. */
         public RepositoryNeeds(boolean any, Map<String, String> keystore) {
             this(any, keystore, Set.of());
         }
 
-        /** The same for a cluster whose pods need the entries of these Azure clients to start. */
+        /** A copy of these needs for a cluster whose pods need the entries of these Azure clients to start. */
         public RepositoryNeeds keeping(Set<String> clients) {
             return new RepositoryNeeds(any, keystore, clients);
         }

@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides which keys of repositories are offered to nodes whose repository types are plugins. A node does not start with
- * keys for a plugin that it does not have. New pods check this themselves ({@link KeystoreCheck}). These rules avoid a
- * restart for nothing, and protect pods of an earlier operator version, which do not check it.
+ * Decides which keys of repositories are offered to nodes whose repository types are plugins. A node does not start
+ * with keys for a plugin that it does not have. New pods check this themselves ({@link KeystoreCheck}). These rules
+ * avoid a restart for nothing, and protect pods from releases up to 5b8961f7, which do not check it.
  *
  * @param running the versions with which nodes run or will be started, in addition to that in the spec
- * @param stored the names of the entries that are offered now. Their types stay, because removing them restarts the nodes
+ * @param stored the names of the entries that are offered now. Their types stay, because removing them restarts the
+ *     nodes
  */
 record RepositoryPlugins(ElasticClusterSpec spec, Set<String> running, Set<String> stored) {
     /** The entries without those whose plugin the nodes are known not to have. */

@@ -171,13 +171,16 @@ record SecureSettings(
         return Version.of(secret).content();
     }
 
-    /** The same entries with the generation of earlier settings. The operator cannot delete a Secret that they lacked. */
+    /**
+     * These settings with the Secret and the generation of earlier ones. If those had no Secret, the current one is
+     * marked as unused, because the operator cannot delete it.
+     */
     SecureSettings backTo(SecureSettings earlier) {
         Optional<Secret> restored = earlier.secret.or(() -> secret.map(empty -> withGeneration(empty, UNUSED)));
         return new SecureSettings(restored, earlier.generation, earlier.change, warnings, problems);
     }
 
-    /** The same change, which needs new pods, with another number. */
+    /** A copy of these settings, whose change needs new pods, with another number as its generation. */
     SecureSettings asGeneration(int number) {
         Optional<Secret> numbered = secret.map(merged -> withGeneration(merged, String.valueOf(number)));
         return new SecureSettings(numbered, OptionalInt.of(number), change, warnings, problems);

@@ -117,7 +117,7 @@ record SpecUsers(
         return new InvalidCredentialsException(ConditionReason.SecretMissing, "spec.auth.userFiles: " + message);
     }
 
-    /** By user. */
+    /** The lines that give each user a role, by user. */
     private static Map<String, List<Member>> members(List<UserFile> files) throws InvalidCredentialsException {
         Map<String, List<Member>> members = new HashMap<>();
         for (Member member :

@@ -44,7 +44,7 @@ public record StoredCertificate(
     }
 
     /**
-     * The same certificate if it is still valid, or else a new one.
+     * This certificate if it is still valid, or else a new one.
      *
      * @throws AuthorityExpiredException if a new one is needed and the authority has expired
      */

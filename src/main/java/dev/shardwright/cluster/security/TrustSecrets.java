@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param secrets the Secrets in the spec, by name
  */
 public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Secret>> secrets) {
-    /** One for each Secret that is not written. */
+    /** One warning for each Secret that is not written. */
     List<Problem> warnings() {
         return names().stream()
                 .flatMap(name -> whyNotWritten(name).stream())
@@ -84,7 +84,10 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
         return Optional.of(update.build());
     }
 
-    /** None during a takeover, because the old nodes can read the same file for their transport port. */
+    /**
+     * The names of these Secrets. There are none during a takeover, because the old nodes can read the same file for
+     * their transport port.
+     */
     private List<String> names() {
         ElasticClusterSpec spec = cluster.getSpec();
         return spec.takeover() != null || !spec.http().tls().enabled()

@@ -20,7 +20,7 @@ sealed interface UserAuthority {
     String FIELD = "spec.certificates.authoritySecretName: ";
 
     /**
-     * It can issue the certificates of the cluster now.
+     * The user's authority can issue the certificates of the cluster now.
      *
      * @param warning why strict clients refuse its certificates
      */
@@ -57,18 +57,18 @@ sealed interface UserAuthority {
         }
     }
 
-    /** It cannot. */
+    /** The user's authority cannot be used. */
     record Invalid(String defect, boolean missing) implements UserAuthority {
         private static final String WAY_OUT = "Provide a valid certificate authority there or remove the field";
 
-        /** For a cluster that has certificates. */
+        /** The warning for a cluster that has certificates already. */
         Problem warning() {
             return new Problem(
                     ConditionReason.SuppliedAuthorityUnusable,
                     FIELD + defect + ". The cluster keeps its current authority. " + WAY_OUT);
         }
 
-        /** For a cluster that has none. */
+        /** The problem for a cluster that has no certificates yet. */
         Problem problem() {
             return new Problem(
                     missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,

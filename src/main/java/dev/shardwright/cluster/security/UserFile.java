@@ -15,7 +15,7 @@ record UserFile(List<User> users, List<Member> members) {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /** A line of users. */
+    /** One line of the file users. */
     record User(EntryLocation place, String name, String hash) {
         /** Without the hash, because this text may be written to a log. */
         @Override

@@ -19,7 +19,9 @@ import java.util.Set;
 
 /** The last cause of Stalled: nothing else is known to be wrong, but the cluster comes no closer to its spec. */
 final class NoProgress {
-    /** So that the status says it before a quarter of an hour has passed. */
+    /**
+     * The limit is a little shorter than a quarter of an hour, so that the status says it before that time has passed.
+     */
     static final Duration LIMIT = Duration.ofMinutes(14);
 
     private static final String DURATION = "no progress for " + LIMIT.toMinutes() + " minutes";

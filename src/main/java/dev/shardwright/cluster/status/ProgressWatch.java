@@ -26,7 +26,7 @@ public final class ProgressWatch {
 
     private boolean isFirstResult = true;
 
-    /** Empty for a cluster that waits for nothing. */
+    /** The current wait; empty for a cluster that waits for nothing. */
     private Optional<Wait> current = Optional.empty();
 
     /**
@@ -37,7 +37,7 @@ public final class ProgressWatch {
      */
     private record Wait(Long generation, Instant countsFrom, Instant lastProgress, Map<String, Long> highest) {}
 
-    /** The same result with the time of the last progress, if the cluster waits. */
+    /** Adds the time of the last progress to the result of a reconcile, if the cluster waits. */
     public ReconcileResult follow(ReconcileResult report) {
         if (!Progress.isAwaited(report)) {
             remember(Optional.empty());

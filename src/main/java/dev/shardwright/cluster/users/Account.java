@@ -60,7 +60,7 @@ public record Account(
                 ownKeysSince);
     }
 
-    /** Its users in the file realm. */
+    /** The users that this account has in the file realm. */
     public List<Password> logins() {
         return Stream.of(
                         password.stream(),

@@ -62,12 +62,15 @@ public record Accounts(
     /** The digest of the authorities, and since when the Secrets have them. */
     public record Distributed(String digest, Instant since) {}
 
-    /** Those of a cluster that never had a user. */
+    /** The accounts of a cluster that never had a user. */
     public static Accounts none(String sealKey) {
         return new Accounts(sealKey, Optional.empty(), new TreeMap<>(), List.of(), Optional.empty());
     }
 
-    /** Reads the Secret. A damaged account is left out, so that it affects no other. Empty if it has no key for seals. */
+    /**
+     * Reads the Secret. A damaged account is left out, so that it affects no other. The result is empty if it has no
+     * key for seals.
+     */
     public static Optional<Accounts> in(Secret secret) {
         SortedMap<String, Account> accounts = new TreeMap<>();
         Copies.of(secret.getData()).keySet().stream()

@@ -16,7 +16,7 @@ public final class Documents {
     private static final int DEEPEST = 100;
     private static final Pattern LIKE_JSON = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+\"");
 
-    /** Such a name looks right, but it is another one. */
+    /** A name with one of these characters looks right, but it is another name. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
 
     private final ArrayNode all = JsonNodeFactory.instance.arrayNode();
@@ -41,7 +41,7 @@ public final class Documents {
         }
     }
 
-    /** Without the empty ones. */
+    /** All documents except the empty ones. */
     public List<JsonNode> list() {
         return all.valueStream().filter(document -> !document.isNull()).toList();
     }

@@ -16,11 +16,11 @@ public enum FailureKind {
     FORBIDDEN,
     /** 503: no master is elected, or the cluster state is not recovered. */
     NO_MASTER,
-    /** 429: overloaded. */
+    /** 429: the server is overloaded. */
     BUSY,
     /** 502, 504 or another 503. */
     UNAVAILABLE,
-    /** Another 5xx. */
+    /** The status is 5xx, and no other kind applies. */
     SERVER_ERROR,
     /** A status that is not expected for this request. */
     UNEXPECTED,

@@ -19,12 +19,12 @@ public sealed interface Outcome<T> {
         });
     }
 
-    /** The same result with another value. */
+    /** Converts the value of an accepted request. A failure or a refusal does not change. */
     static <A, B> Reply<Outcome<B>> map(Reply<Outcome<A>> reply, Function<A, B> form) {
         return then(reply, value -> Reply.answer(new Accepted<>(form.apply(value))));
     }
 
-    /** The same result for a caller that treats a refusal like any other failure. */
+    /** Turns a refusal into a failure, for a caller that treats both alike. */
     static <A> Reply<A> required(Reply<Outcome<A>> reply) {
         return reply.then(outcome -> switch (outcome) {
             case Refused<A>(var why) -> Reply.failure(FailureKind.UNEXPECTED, why.type() + ": " + why.reason());

@@ -66,7 +66,7 @@ public final class AwsSignature implements RequestCredentials {
         return secrets;
     }
 
-    /** The same path and query with one possible form. */
+    /** Encodes the characters of a path and query that servers treat differently, so that only one form is possible. */
     private static String encoded(String pathAndQuery) {
         return AMBIGUOUS.matcher(pathAndQuery).replaceAll(match -> {
             StringBuilder bytes = new StringBuilder();

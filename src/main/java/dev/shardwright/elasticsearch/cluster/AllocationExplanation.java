@@ -20,7 +20,7 @@ public record AllocationExplanation(
     /** This decider refuses each node that has another copy of the shard. */
     private static final String SAME_SHARD = "same_shard";
 
-    /** This one refuses each node in the zone or on the host of another copy, so it is seldom the cause. */
+    /** This decider refuses each node in the zone or on the host of another copy, so it is seldom the cause. */
     private static final String AWARENESS = "awareness";
 
     private static final String MAX_RETRY = "max_retry";

@@ -41,7 +41,7 @@ public record ClusterFeatures(
                         && allocation.allow(node.attributes, attribute -> true));
     }
 
-    /** Those of these filters that no node matches; all of them if only their combination is impossible. */
+    /** The filters among these that no node matches; all of them if only their combination is impossible. */
     public Map<String, String> unmatched(Map<String, String> filters) {
         Map<String, String> alone = new TreeMap<>(filters);
         alone.entrySet().removeIf(filter -> canHold(Map.of(filter.getKey(), filter.getValue())));

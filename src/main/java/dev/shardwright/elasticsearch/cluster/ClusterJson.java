@@ -76,7 +76,7 @@ public final class ClusterJson {
             Optional<String> stateUuid,
             Optional<PolledShards> routingTable) {
 
-        /** Empty if the answer has no routing table. */
+        /** The shards in the routing table; empty if the answer has none. */
         Optional<Shards> shards() {
             Map<String, Optional<String>> names = new HashMap<>();
             nodes.forEach((id, node) -> names.put(id, Optional.of(node.name)));

@@ -39,7 +39,7 @@ public interface ElasticsearchApi extends StateApi {
                         : viewOfMaster(any.masterNodeName()).orElse(any)));
     }
 
-    /** Empty if this node does not answer, or is not the master. */
+    /** The view of this node; empty if it does not answer, or is not the master. */
     private Optional<ClusterView> viewOfMaster(Optional<String> node) {
         return node.flatMap(this::stateOf)
                 .flatMap(state -> state.view().asOptional())
@@ -49,7 +49,7 @@ public interface ElasticsearchApi extends StateApi {
     /** The version of each node. A node that did not answer is missing: its version is unknown. */
     Reply<List<NodeVersion>> versions();
 
-    /** With what these nodes were started. A node that did not answer is missing. */
+    /** The setups with which these nodes were started. A node that did not answer is missing. */
     Reply<List<NodeSetup>> setups(List<String> nodeIds);
 
     /** The persistent and transient settings of the cluster, with the value that is in force. */

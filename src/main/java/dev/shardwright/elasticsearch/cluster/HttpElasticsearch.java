@@ -67,7 +67,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     private final ClusterClient client;
 
-    /** Sends nothing yet. */
+    /** Creates a client, and sends nothing yet. */
     public HttpElasticsearch(Target target) {
         this(target, Limits.STANDARD);
     }

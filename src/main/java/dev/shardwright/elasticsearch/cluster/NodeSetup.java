@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * With what a node was started. It does not change while the node runs.
+ * The setup with which a node was started. It does not change while the node runs.
  *
  * @param heaps the bytes in each option of Java for the largest heap, in their order: the last one is in force
  * @param plugins the names of its plugins and modules

@@ -137,7 +137,10 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
             return copies;
         }
 
-        /** Reads each field of the object that one field of this object has. False if there is no such object. */
+        /**
+         * Reads each field of the object that one field of this object has. The result is false if there is no such
+         * object.
+         */
         private boolean within(String name, Field field) throws IOException {
             boolean found = false;
             boolean isObject = json.isExpectedStartObjectToken();

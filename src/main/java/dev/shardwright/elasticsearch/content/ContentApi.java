@@ -39,12 +39,12 @@ public interface ContentApi {
     /** Sets all of these persistent settings, or none. A null resets one. */
     Reply<Outcome<Done>> putClusterSettings(Map<String, JsonNode> settings);
 
-    /** Those of these indices that exist, also if they are closed or the user has no privilege for them. */
+    /** The indices with these names that exist, also if they are closed or the user has no privilege for them. */
     Reply<Outcome<Map<String, StoredIndex>>> indices(List<String> names);
 
     /**
-     * The same without mappings, which is cheap. It leaves out closed indices and those for which the user has no privilege.
-     * Refused if the metadata of one is blocked.
+     * These indices without their mappings, which is a cheap request. It leaves out closed indices and those for which
+     * the user has no privilege. The request is refused if the metadata of one is blocked.
      */
     Reply<Outcome<Map<String, StoredIndex>>> openIndexSettings(List<String> names);
 
@@ -58,8 +58,8 @@ public interface ContentApi {
     Reply<Outcome<Map<String, Map<String, JsonNode>>>> aliasesOf(List<String> indices);
 
     /**
-     * The same for the indices that have one of these names or aliases. It leaves out those for which the user has no
-     * privilege. Refused if the metadata of one is blocked.
+     * The definitions of the aliases of the indices that have one of these names or aliases, by index and alias. It
+     * leaves out those for which the user has no privilege. The request is refused if the metadata of one is blocked.
      */
     Reply<Outcome<Map<String, Map<String, JsonNode>>>> visibleAliasesOf(List<String> names);
 
@@ -72,10 +72,10 @@ public interface ContentApi {
      */
     Reply<Outcome<Map<String, String>>> deletedIndices();
 
-    /** Creates an index, and does not wait for its shards. Refused if it exists. */
+    /** Creates an index, and does not wait for its shards. The request is refused if it exists. */
     Reply<Outcome<Done>> createIndex(String name, ObjectNode body);
 
-    /** Sets all of these settings, or none. Refused for a static setting of an open index. */
+    /** Sets all of these settings, or none. The request is refused for a static setting of an open index. */
     Reply<Outcome<Done>> putIndexSettings(String index, Map<String, JsonNode> settings);
 
     /** Adds to the mappings of an index. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param mappings without the name of the type; missing if they were not read
  */
 public record StoredIndex(boolean isOpen, Map<String, JsonNode> settings, JsonNode mappings) {
-    /** Only the cluster state shows it, and not among the settings. */
+    /** Only the cluster state shows this setting, and not among the other settings. */
     public static final String ROUTING_SHARDS = "index.number_of_routing_shards";
 
     /** The value of a setting; empty if the index does not have it. */

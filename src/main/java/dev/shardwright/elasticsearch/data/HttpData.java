@@ -18,7 +18,7 @@ public final class HttpData implements DataApi.Connection, HttpIndices, HttpLife
     private final ExactNameClient client;
     private final MetadataReads metadata;
 
-    /** Sends nothing yet. */
+    /** Creates a client, and sends nothing yet. */
     public HttpData(Target target) {
         this(target, Limits.STANDARD);
     }

@@ -17,11 +17,12 @@ public interface DefinitionApi {
     Reply<Outcome<Optional<Map<String, JsonNode>>>> definitions(Definition.Kind kind);
 
     /**
-     * What decides how a definition of another kind works; empty if the server does not have it. Not for ISM policies.
+     * What decides how a definition of another kind works; empty if the server does not have it. ISM policies cannot be
+     * read this way.
      */
     Reply<Outcome<Optional<JsonNode>>> definition(Definition definition);
 
-    /** Creates a definition of a kind that is copied. Refused if it exists. */
+    /** Creates a definition of a kind that is copied. The request is refused if it exists. */
     Reply<Outcome<Done>> createDefinition(Definition definition, JsonNode content);
 
     /** Whether a node can run pipelines. */

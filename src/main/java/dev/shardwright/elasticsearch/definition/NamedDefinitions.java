@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record NamedDefinitions(ExactNameClient client) {
 
-    /** Those with these names, and perhaps others; empty if the server does not offer this kind. */
+    /** Reads the definitions with these names, and perhaps others; empty if the server does not offer this kind. */
     public Reply<Outcome<Optional<Map<String, JsonNode>>>> read(Definition.Kind kind, List<String> names) {
         String list = encoded(names);
         return switch (kind) {

@@ -135,12 +135,12 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         return new Request<>(call, expected, kind, quotes);
     }
 
-    /** The same, where 404 with this type of error is an answer. */
+    /** A copy of this request for which the status 404 with this type of error is an answer. */
     public Request<T> whenMissing(String errorType, T answer) {
         return accepting(error -> error.is(404, errorType) ? Optional.of(answer) : Optional.empty());
     }
 
-    /** The same change with another result. */
+    /** A copy of this request that makes its change, and then has this result. */
     public <R> Request<R> withResult(R result) {
         return new Request<>(
                 node -> {
@@ -170,7 +170,7 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         }
     }
 
-    /** The same, where a refusal is an answer, too. */
+    /** A copy of this request for which a refusal is an answer, too. */
     public Request<Outcome<T>> refusable() {
         return new Request<>(
                 node -> new Accepted<>(call.at(node)),

@@ -44,7 +44,10 @@ public interface HttpIndices extends IndexApi {
     /** How long a server may wait for its nodes. */
     Map<String, String> SERVER_TIMEOUTS = Map.of("master_timeout", "20s", "timeout", "20s");
 
-    /** The same for one index, whose name is never a pattern. */
+    /**
+     * The parameters of a change of one index: how long a server may wait for its nodes, and that the name is no
+     * pattern.
+     */
     Map<String, String> ONE = Map.of("master_timeout", "20s", "timeout", "20s", "expand_wildcards", "none");
 
     String NO_INDEX = "index_not_found_exception";
@@ -329,7 +332,7 @@ public interface HttpIndices extends IndexApi {
                 .as(Kind.SLOW));
     }
 
-    /** Other distributions have no license. */
+    /** Distributions other than Elastic's have no license. */
     @Override
     default Reply<ClusterFeatures> features() {
         Request<Optional<String>> license = Request.get(
@@ -341,7 +344,10 @@ public interface HttpIndices extends IndexApi {
                 .then(type -> Reply.answer(new ClusterFeatures(nodes.dataNodes(), nodes.plugins(), names, type)))));
     }
 
-    /** Other distributions have none. A user without the privilege read_ilm can still see them in the cluster state. */
+    /**
+     * Distributions other than Elastic's have no lifecycle policies. A user without the privilege read_ilm can still
+     * see them in the cluster state.
+     */
     private Reply<Optional<Set<String>>> lifecyclePolicies() {
         Reply<Optional<Set<String>>> listed = client().ask(Request.getMap(
                         "/_ilm/policy?filter_path=*.version", JsonNode.class, FeaturesJson::policies)

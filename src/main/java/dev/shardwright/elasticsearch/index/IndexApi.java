@@ -59,14 +59,20 @@ public interface IndexApi {
 
     /**
      * Recoveries of shard copies, complete or in progress. Those that have not begun, or whose node did not answer, are
-     * missing: only {@link #shardStates} shows whether all copies are started. Refused when an index does not exist.
+     * missing: only {@link #shardStates} shows whether all copies are started. The request is refused when an index
+     * does not exist.
      */
     Reply<Outcome<List<ShardRecovery>>> recoveries(List<String> indices);
 
-    /** All shard copies of each index, in the order of the names. Refused when an index does not exist. */
+    /**
+     * All shard copies of each index, in the order of the names. The request is refused when an index does not exist.
+     */
     Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices);
 
-    /** The same for system indices, some of which no request may name. Those that do not exist are left out. */
+    /**
+     * All shard copies of these system indices, some of which no request may name. Those that do not exist are left
+     * out.
+     */
     Reply<List<IndexShards>> systemShardStates(List<String> indices);
 
     /**
@@ -84,12 +90,15 @@ public interface IndexApi {
     /** Deletes an index, if it exists. */
     Reply<Outcome<Deletion>> deleteIndex(String index);
 
-    /** Deletes a data stream with its indices, if it exists. Refused where the server does not support data streams. */
+    /**
+     * Deletes a data stream with its indices, if it exists. The request is refused where the server does not support
+     * data streams.
+     */
     Reply<Outcome<Deletion>> deleteDataStream(String name);
 
     /**
      * Blocks writes to an index, and returns when all writes in progress have ended. After a failure the index may be
-     * blocked or not. Refused by servers before 7.9, and for the write index of a data stream.
+     * blocked or not. The request is refused by servers before 7.9, and for the write index of a data stream.
      */
     Reply<Outcome<WriteBlock>> blockWrites(String index);
 
@@ -102,12 +111,12 @@ public interface IndexApi {
     /** What restored indices may need in the cluster. */
     Reply<ClusterFeatures> features();
 
-    /** The same without the lifecycle policies and the license. */
+    /** What restored indices may need in the cluster, without the lifecycle policies and the license. */
     Reply<ClusterFeatures> featuresOfNodes();
 
     /**
-     * The parts of the mappings and settings of these indices that name synonym sets and inference endpoints, by index. Also
-     * for indices whose metadata is blocked.
+     * The parts of the mappings and settings of these indices that name synonym sets and inference endpoints, by index.
+     * This also works for indices whose metadata is blocked.
      */
     Reply<Outcome<Map<String, JsonNode>>> analysis(List<String> indices);
 

@@ -70,7 +70,7 @@ final class LifecycleJson {
     record Rollovers(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
         record Metadata(String clusterUuid, Optional<Map<String, RolledIndex>> indices) {}
 
-        /** By alias or data stream. */
+        /** The rollovers of an index, by alias or data stream. */
         record RolledIndex(Map<String, Rollover> rolloverInfo) {}
 
         record Rollover(long time) {}

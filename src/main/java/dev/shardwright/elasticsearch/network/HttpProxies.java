@@ -24,7 +24,9 @@ public final class HttpProxies {
     /** Services, the pod itself, and the addresses at which hosts offer credentials. */
     private static final String ALWAYS_DIRECT = "svc,localhost,127.0.0.0/8,::1,169.254.0.0/16,fe80::/10,fd00:ec2::/32";
 
-    /** Not read as a URI, which refuses the special characters that people leave in passwords. */
+    /**
+     * The address of a proxy is not read as a URI, which refuses the special characters that people leave in passwords.
+     */
     private static final Pattern URL = Pattern.compile("(?i)(?:http://|(?![a-z0-9]+://))"
             + "(?:(?<user>[^:]*)(?::(?<password>.*))?@)?"
             + "(?<host>[-a-z0-9._]+|\\[[0-9a-f:]+])(?::(?<port>[0-9]{1,5}))?/*");

@@ -60,7 +60,7 @@ public interface RepositoryType {
         return Optional.empty();
     }
 
-    /** The same for the keys that a spec needs. */
+    /** Why nodes cannot use the keys that a spec needs from a Secret with credentials; empty if they can. */
     default Optional<String> problem(SnapshotRepositorySpec spec, Map<String, String> secret) {
         return problem(secret);
     }

@@ -11,14 +11,17 @@ public sealed interface RoleState {
     /** Elasticsearch defines it, and ignores other definitions with this name. */
     record BuiltIn() implements RoleState {}
 
-    /** It grants privileges. It is defined in a file or with the API. */
+    /** The role grants privileges. It is defined in a file or with the API. */
     record Effective() implements RoleState {}
 
-    /** It grants nothing: it is not defined or empty, its definition was skipped, or the license does not allow it. */
+    /**
+     * The role grants nothing: it is not defined or empty, its definition was skipped, or the license does not allow
+     * it.
+     */
     record Absent() implements RoleState {}
 
     /**
-     * It is defined, but every request of its users fails.
+     * The role is defined, but every request of its users fails.
      *
      * @param reason the first sentence of Elasticsearch, which names for example an unknown privilege
      */

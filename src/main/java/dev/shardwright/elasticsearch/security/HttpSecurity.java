@@ -92,7 +92,7 @@ public final class HttpSecurity implements SecurityApi {
         client.retarget(other);
     }
 
-    /** It uses the same connections as the other requests, so 500 logins need one TLS handshake for each node. */
+    /** A login uses the same connections as the other requests, so 500 logins need one TLS handshake for each node. */
     @Override
     public Reply<Set<String>> logIn(Endpoint node, Authentication login) {
         client.retarget(new Target(target.endpoints(), target.tls(), login, target.trust(), target.prefix()));
@@ -179,7 +179,10 @@ public final class HttpSecurity implements SecurityApi {
                 .then(answer -> answer.map(Invalidated::result).orElseGet(() -> Reply.answer(new Done())));
     }
 
-    /** Empty if all nodes have API keys disabled. It is a setting of each node, and the others accept the keys. */
+    /**
+     * Sends a request about API keys; the answer is empty if all nodes have them disabled. That is a setting of each
+     * node, and the others accept the keys.
+     */
     private <T> Reply<Optional<T>> askWhereEnabled(Request<Optional<T>> request) {
         Request<Outcome<Optional<T>>> refusable = request.accepting(
                         error -> isDisabled(error) ? Optional.of(Optional.empty()) : Optional.empty())

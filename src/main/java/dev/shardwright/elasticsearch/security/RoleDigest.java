@@ -14,7 +14,10 @@ public final class RoleDigest {
 
     private RoleDigest() {}
 
-    /** Empty fields are left out, because later versions of Elasticsearch add some. */
+    /**
+     * The digest of the privileges of a role. Empty fields are left out, because later versions of Elasticsearch add
+     * some.
+     */
     public static String of(JsonNode definition) {
         Map<String, Object> privileges = new TreeMap<>();
         for (Map.Entry<String, JsonNode> field : definition.properties()) {

@@ -22,15 +22,15 @@ public interface SecurityApi extends AutoCloseable {
     /** The serial numbers of the certificates that one node has, in lower-case hexadecimal without leading zeros. */
     Reply<Set<String>> certificates(Endpoint node);
 
-    /** Each built-in role and each role of the API, by name. Not those of roles.yml. */
+    /** Each built-in role and each role of the API, by name. Those of roles.yml are not included. */
     Reply<Map<String, Role>> roles();
 
     /** Creates an API key with the privileges that its owner has now. Returns it when {@link #keys} lists it. */
     Reply<Outcome<Authentication.ApiKey>> createKey(Authentication.Basic owner, KeyMark mark);
 
     /**
-     * One page of the API keys that are neither invalidated nor expired, by the names of their owners, and then the oldest
-     * first. None if every node has API keys disabled: each other refusal is a failure.
+     * One page of the API keys that are neither invalidated nor expired, by the names of their owners, and then the
+     * oldest first. The page is empty if every node has API keys disabled: each other refusal is a failure.
      */
     Reply<List<KeyInfo>> keys(KeyQuery query);
 

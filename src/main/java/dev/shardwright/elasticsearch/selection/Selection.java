@@ -64,7 +64,7 @@ public record Selection(
         }
     }
 
-    /** Asks a cluster. */
+    /** Asks a cluster what these expressions select. */
     public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
         return Outcome.then(
                 api.listIndices(),

@@ -38,7 +38,7 @@ public record ServerIdentity(
         }
     }
 
-    /** The same without a version. */
+    /** The name and the UUID of a cluster, from an answer without a version. The version is then that of the master. */
     record Cluster(String clusterName, String clusterUuid) {
         ServerIdentity identity(Master master) {
             MalformedAnswerException.require(master.nodes.size() == 1, "it does not describe exactly one node");

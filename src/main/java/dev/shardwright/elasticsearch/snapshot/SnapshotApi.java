@@ -36,7 +36,7 @@ public interface SnapshotApi {
     /** Removes the registration of a repository, if there is one. Its content stays. */
     Reply<Outcome<Done>> deleteRepository(String name);
 
-    /** Makes every node that needs the repository use it. Refused when one of them cannot. */
+    /** Makes every node that needs the repository use it. The request is refused when one of them cannot. */
     Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name);
 
     /** Starts a snapshot, and does not wait for its end. */

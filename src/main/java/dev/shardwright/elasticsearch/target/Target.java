@@ -36,7 +36,7 @@ public record Target(List<Endpoint> endpoints, boolean tls, Authentication authe
                 List.of(Endpoint.named(url.host(), url.port())), url.tls(), authentication, trust, url.prefix());
     }
 
-    /** The same target, with a certificate for nodes that ask for one. */
+    /** A copy of this target with a certificate for nodes that ask for one. */
     public Target presenting(Optional<IssuedCertificate> client) {
         return trust instanceof Trust.Given given
                 ? new Target(
@@ -63,7 +63,7 @@ public record Target(List<Endpoint> endpoints, boolean tls, Authentication authe
         return tls == other.tls && trust.equals(other.trust);
     }
 
-    /** Without secrets: this may end up in a log. */
+    /** Describes the target without secrets, because the text may end up in a log. */
     @Override
     public String toString() {
         return "Target[" + endpoints + ", " + (tls ? "https" : "http") + prefix + ", " + authentication + "]";

@@ -20,7 +20,7 @@ public sealed interface Trust {
      */
     record Given(List<String> caPems, Optional<String> pinnedLeafPem, Optional<IssuedCertificate> client)
             implements Trust {
-        /** Without a client certificate. */
+        /** Creates the trust of a client without a certificate of its own. */
         public Given(List<String> caPems, Optional<String> pinnedLeafPem) {
             this(caPems, pinnedLeafPem, Optional.empty());
         }

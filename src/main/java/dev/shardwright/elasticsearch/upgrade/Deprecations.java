@@ -10,7 +10,7 @@ public sealed interface Deprecations {
     record Unsupported() implements Deprecations {}
 
     /**
-     * The report.
+     * The cluster has answered with a report.
      *
      * @param critical what must be resolved before the upgrade
      */

@@ -16,7 +16,7 @@ public record DeployedVersion(Optional<ElasticVersion> version, Pods pods) {
 
     /** What the pods of this version do. */
     public enum Pods {
-        /** One answers requests, so the migration of the saved objects has finished. */
+        /** A pod answers requests, so the migration of the saved objects has finished. */
         Ready,
         /** Kibana runs in one, and does not answer. It may be migrating the saved objects. */
         Running,

@@ -27,14 +27,14 @@ public sealed interface KeysRule {
     /** The Secret was deleted while Kibana runs: it gets the keys of the running pods again. */
     record Restore(Map<String, String> keys) implements KeysRule {}
 
-    /** There was no Kibana before: new keys. */
+    /** There was no Kibana before, so new keys are created. */
     record Create() implements KeysRule {}
 
     /** No pod may start or change. */
     record Stop(KibanaFinding why) implements KeysRule {}
 
     /**
-     * The decision.
+     * Decides which encryption keys Kibana gets.
      *
      * @param secret the name of the Secret
      * @param isNamed whether the spec names the Secret. Then the operator does not create it

@@ -38,7 +38,7 @@ public record KibanaConditions(
         String address,
         Instant now) {
 
-    /** Ready, Reconciling and Stalled. */
+    /** The conditions Ready, Reconciling and Stalled. */
     public List<Condition> all() {
         List<StalledRule.Wait> waits = new ArrayList<>();
         Optional<KibanaFinding> work = work();
@@ -97,7 +97,7 @@ public record KibanaConditions(
         return noAnswer.isPresent() && noAnswer.get().reason() == ConnectionReason.ClusterHibernated;
     }
 
-    /** What is in progress. */
+    /** The work that is in progress; empty if there is none. */
     private Optional<KibanaFinding> work() {
         if (kibana.getSpec().paused() || isClusterHibernated()) {
             return Optional.empty();

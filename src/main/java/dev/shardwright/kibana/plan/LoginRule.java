@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public record LoginRule(KibanaLogin current, Optional<KibanaLogin> previous) {
 
     /**
-     * The decision.
+     * Decides with which user Kibana logs in.
      *
      * @param names the two names that the user can have
      * @param stored the user in the Secret; empty if it was deleted or is not complete

@@ -46,7 +46,7 @@ record PodProblem(Pod pod, Instant now) {
     private static final Pattern SETTING = Pattern.compile(
             "Unknown configuration key|config validation of|\\[config\\.|is not allowed to|elasticsearch.username");
 
-    /** Empty while the pod starts as usual. */
+    /** Why the pod does not start; empty while it starts as usual. */
     Optional<KibanaFinding> find() {
         return containers()
                 .flatMap(container -> crash(container).stream())

@@ -19,7 +19,7 @@ public final class PodTemplateRule {
 
     private PodTemplateRule() {}
 
-    /** The first problem. */
+    /** The first problem of a pod template; empty if it has none. */
     public static Optional<KibanaFinding> problem(Map<String, Object> podTemplate) {
         Optional<String> malformed = TemplateOverlay.problem(podTemplate);
         if (malformed.isPresent()) {

@@ -86,7 +86,7 @@ final class RemovedSettings {
         List.of(names).forEach(name -> ALL.add(new Removed(name, major, false, instead)));
     }
 
-    /** Empty if no version has removed this setting. */
+    /** The removal that applies to a setting; empty if no version has removed it. */
     static Optional<Removed> setting(String name) {
         return ALL.stream()
                 .filter(removed -> SettingsRule.isAtOrBelow(name, removed.name()))
@@ -94,7 +94,10 @@ final class RemovedSettings {
                 .or(() -> pluginSwitch(name));
     }
 
-    /** The same for an environment variable. Others than those of settings have names like METRICS_PORT too. */
+    /**
+     * The removed setting that an environment variable stands for; empty if there is none. Variables that are no
+     * settings also have names like METRICS_PORT.
+     */
     static Optional<Removed> variable(String name) {
         return ALL.stream()
                 .filter(removed -> removed.name().contains(".") && name.equals(KibanaNames.variable(removed.name())))

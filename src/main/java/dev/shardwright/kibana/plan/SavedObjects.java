@@ -16,7 +16,10 @@ import java.util.stream.Stream;
  * @param blocked whether an index is blocked for writes, as by a migration that has begun to copy it
  */
 public record SavedObjects(boolean exist, Optional<ElasticVersion> version, boolean blocked) {
-    /** Such as .kibana and .kibana_task_manager. Kibana migrates each of them by itself. */
+    /**
+     * The names of the current indices, such as .kibana and .kibana_task_manager. Kibana migrates each of them by
+     * itself.
+     */
     private static final Pattern CURRENT = Pattern.compile("[.]kibana(_[a-z]+)*");
 
     private static final Pattern VERSIONED =

@@ -67,7 +67,7 @@ public final class SettingsRule {
                 .map(why -> new KibanaFinding(KibanaReason.ConfigRefused, field + ": " + why));
     }
 
-    /** The same for environment variables: the official image takes SERVER_PORT for server.port. */
+    /** The first environment variable that a user cannot set: the official image takes SERVER_PORT for server.port. */
     public static Optional<KibanaFinding> problemOfVariables(String field, Collection<String> variables) {
         return OWNED.entrySet().stream()
                 .filter(setting -> variables.contains(KibanaNames.variable(setting.getKey())))
@@ -89,7 +89,7 @@ public final class SettingsRule {
         return removed(field, names, RemovedSettings::setting, from, to);
     }
 
-    /** The same for environment variables. */
+    /** The environment variables whose settings an upgrade would remove, all in one finding. */
     static Optional<KibanaFinding> problemOfVariablesInUpgrade(
             String field, Collection<String> variables, ElasticVersion from, ElasticVersion to) {
         return removed(field, variables, RemovedSettings::variable, from, to);

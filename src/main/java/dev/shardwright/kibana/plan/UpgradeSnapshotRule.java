@@ -23,7 +23,7 @@ public sealed interface UpgradeSnapshotRule {
     record Hold(KibanaFinding why) implements UpgradeSnapshotRule {}
 
     /**
-     * The decision.
+     * Decides what an upgrade does about its Snapshot.
      *
      * @param taken the Snapshot, if it exists
      * @param repositories the repositories of the cluster, the oldest first

@@ -17,7 +17,7 @@ public final class EvictableVolumes {
 
     private EvictableVolumes() {}
 
-    /** Whether a pod has the template of an earlier operator, which stays until the spec changes. */
+    /** Whether a pod has the template of release 5b8961f7, which stays until the spec changes. */
     public static boolean isMissingIn(Pod pod) {
         return Labels.annotation(pod, Labels.REVISION).isPresent()
                 && Labels.annotation(pod, KEY).isEmpty()

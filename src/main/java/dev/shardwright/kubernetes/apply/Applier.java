@@ -59,7 +59,7 @@ public final class Applier {
         this.listener = listener;
     }
 
-    /** The same without a listener. */
+    /** Creates an applier that tells no listener about its writes. */
     public Applier(KubernetesApi api, ObjectCache caches) {
         this(api, caches, (owner, before, after) -> {});
     }
@@ -79,7 +79,7 @@ public final class Applier {
     }
 
     /**
-     * The same for an object whose content depends on the existing one.
+     * Applies an object whose content depends on the existing one, if necessary. Returns the error, if there is one.
      *
      * @param cached the existing object that the plan used. The cache may already have another version
      */
@@ -170,7 +170,7 @@ public final class Applier {
         return same;
     }
 
-    /** Creates an object without a read. False if it exists, or if a read must show why it is refused. */
+    /** Creates an object without a read. The result is false if it exists, or if a read must show why it is refused. */
     private <T extends HasMetadata> boolean created(HasMetadata owner, DesiredObject<T> wanted, T object) {
         if (mayExist.contains(named(object))) {
             return false;

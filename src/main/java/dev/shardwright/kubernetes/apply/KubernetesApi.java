@@ -17,9 +17,9 @@ public interface KubernetesApi {
     <T extends HasMetadata> T apply(T object);
 
     /**
-     * The same for an object that does not exist. Fails with 409, and changes nothing, if there is one with its name. The
-     * API server compares a resourceVersion only with that of an existing object, and none has this one: an empty store
-     * has it. Unlike {@link #create}, this leaves the fields to later applies, which can remove them.
+     * Creates an object with a server-side apply. Fails with 409, and changes nothing, if there is one with its name.
+     * The API server compares a resourceVersion only with that of an existing object, and none has this one: an empty
+     * store has it. Unlike {@link #create}, this leaves the fields to later applies, which can remove them.
      */
     default <T extends HasMetadata> T applyNew(T object) {
         object.getMetadata().setResourceVersion("1");

@@ -24,7 +24,7 @@ final class PodSpecValidation {
 
     private final KubernetesClient client;
 
-    /** Null until the API server has reported its version. */
+    /** Whether the API server validates pod specs; null until it has reported its version. */
     private volatile Boolean serverValidates;
 
     PodSpecValidation(KubernetesClient client) {

@@ -14,7 +14,10 @@ public final class InformerConfigurations {
         return on(kind, primary, new TrimmedItemStore<>());
     }
 
-    /** The same; {@code trimmer} removes more fields from each object. */
+    /**
+     * An informer that causes reconciles of another kind, and whose {@code trimmer} removes more fields from each
+     * object.
+     */
     public static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> on(
             Class<R> kind, Class<? extends HasMetadata> primary, Consumer<? super R> trimmer) {
         return on(kind, primary, new TrimmedItemStore<>(trimmer));

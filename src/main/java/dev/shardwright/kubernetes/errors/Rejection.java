@@ -12,7 +12,7 @@ public final class Rejection {
     private static final int SERVER_ERROR = 500;
     private static final int LONGEST = 900;
 
-    /** Not found, conflict, gone, too many requests. */
+    /** The statuses that can end by themselves: not found, conflict, gone, and too many requests. */
     private static final Set<Integer> TEMPORARY = Set.of(404, 409, 410, 429);
 
     /** The API server answers with 500 to an apply with fields that are unknown or not valid. */

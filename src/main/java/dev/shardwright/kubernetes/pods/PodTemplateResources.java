@@ -17,7 +17,10 @@ public final class PodTemplateResources {
 
     private PodTemplateResources() {}
 
-    /** These resources; empty if there are none, or if they do not have the structure of resources. */
+    /**
+     * The resources of the Elasticsearch container; empty if there are none, or if they do not have the structure of
+     * resources.
+     */
     public static Optional<ResourceRequirements> in(Map<String, Object> podTemplate) {
         return containers(podTemplate).stream()
                 .filter(PodTemplateResources::isElasticsearch)

@@ -10,7 +10,7 @@ import org.slf4j.MDC;
 public final class LogContext {
     private LogContext() {}
 
-    /** The same task, whose log lines have this resource. */
+    /** Wraps a task, so that its log lines name this resource. */
     public static Runnable of(String kind, String namespace, String name, Runnable task) {
         Map<String, String> resource =
                 Map.of("resource.kind", kind, "resource.namespace", namespace, "resource.name", name);

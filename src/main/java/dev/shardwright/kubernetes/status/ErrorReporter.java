@@ -110,7 +110,7 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         return Optional.of(UpdateControl.<R>noUpdate().rescheduleAfter(SHORTEST));
     }
 
-    /** For {@link io.javaoperatorsdk.operator.api.reconciler.Reconciler#updateErrorStatus}. */
+    /** Implements {@link io.javaoperatorsdk.operator.api.reconciler.Reconciler#updateErrorStatus}. */
     public ErrorStatusUpdateControl<R> failed(R resource, Context<R> context, Exception error) {
         if (error instanceof KubernetesClientException refusal) {
             return ErrorStatusUpdateControl.<R>noStatusUpdate()

@@ -36,7 +36,7 @@ public final class StatusApply<R extends CustomResource<?, S>, S> {
         return written;
     }
 
-    /** The same for a resource of another controller. Returns the version that the API server has now. */
+    /** Writes the status of a resource of another controller. Returns the version that the API server has now. */
     public R write(R resource, S status) {
         R patch = fresh.get();
         patch.getMetadata().setNamespace(resource.getMetadata().getNamespace());

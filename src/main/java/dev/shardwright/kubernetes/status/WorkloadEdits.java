@@ -27,7 +27,7 @@ public final class WorkloadEdits implements Applier.Listener {
     private final EventWriter events;
     private final InstantSource clock;
 
-    /** By owner and by name: the workload as the operator has last written or seen it. */
+    /** Each workload as the operator has last written or seen it, by owner and by name. */
     private final Map<ResourceID, Map<String, State>> known = new ConcurrentHashMap<>();
 
     /** @param template the digest of the pod template */

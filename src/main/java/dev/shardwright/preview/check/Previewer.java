@@ -31,7 +31,7 @@ public final class Previewer {
     private final Baseline baseline;
     private final boolean withChecklist;
 
-    /** In the order of the files. */
+    /** The reports, in the order of the files. */
     private final Map<ResourceId, ResourceReport> reports = new LinkedHashMap<>();
 
     private final Set<ResourceId> refused = new HashSet<>();

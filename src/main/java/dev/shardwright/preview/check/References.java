@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class References {
     private References() {}
 
-    /** By the field that has clusterRef or external. */
+    /** The references to clusters in a resource, by the field that has clusterRef or external. */
     static Map<String, HasCluster> clusters(HasMetadata resource) {
         Map<String, HasCluster> clusters = new TreeMap<>();
         if (resource instanceof CustomResource<?, ?> own && own.getSpec() instanceof HasCluster spec) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record ClusterChange(FilePlan before, FilePlan after) {
     private static final String KEYSTORE = "spec.secureSettings";
 
-    /** The same action for all nodes of a cluster. */
+    /** The changes of the pools if one action applies to all nodes of a cluster. */
     static List<PoolChange> all(ElasticCluster cluster, Action action, List<String> causes) {
         return cluster.getSpec().nodePools().stream()
                 .filter(pool -> pool.replicas() > 0)

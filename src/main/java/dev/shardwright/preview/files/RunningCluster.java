@@ -36,7 +36,7 @@ final class RunningCluster {
 
     private RunningCluster() {}
 
-    /** For a cluster that does not exist yet. */
+    /** The observation of a cluster that does not exist yet. */
     static Observation nothing() {
         return observation(List.of(), List.of(), List.of());
     }

@@ -66,7 +66,10 @@ final class ApiServer {
         }
     }
 
-    /** Empty if the object, its namespace or its CRD does not exist. Can throw a {@link DeniedException}. */
+    /**
+     * Reads an object; empty if the object, its namespace or its CRD does not exist. It can throw a
+     * {@link DeniedException}.
+     */
     Optional<ObjectNode> get(Resources kind, String name) {
         return read(kind.path(name), "get", kind.plural());
     }

@@ -55,7 +55,7 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
         return merged(live, patch(file));
     }
 
-    /** Empty if the text is no JSON object. */
+    /** Parses a JSON object; empty if the text is none. */
     static Optional<ObjectNode> object(String text) {
         try {
             return JSON.readTree(text) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
@@ -111,7 +111,7 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
         return patch;
     }
 
-    /** As RFC 7386 defines it. */
+    /** Applies a merge patch, as RFC 7386 defines it. */
     private static ObjectNode merged(JsonNode target, ObjectNode patch) {
         ObjectNode result = target instanceof ObjectNode object ? object.deepCopy() : JSON.createObjectNode();
         patch.forEachEntry((name, value) -> {

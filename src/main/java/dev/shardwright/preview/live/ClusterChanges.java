@@ -125,7 +125,10 @@ public final class ClusterChanges {
         return causes;
     }
 
-    /** Between the pod of a node and the spec. Earlier releases have not stored the fields of their revisions. */
+    /**
+     * The differences between the pod of a node and the spec. Releases up to f8f6de86 have not stored the fields of
+     * their revisions.
+     */
     private static List<String> differences(NodePlan node) {
         List<ChangedField> fields = node.view().changes();
         return fields.isEmpty()

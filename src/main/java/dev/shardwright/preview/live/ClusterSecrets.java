@@ -24,7 +24,7 @@ import java.util.OptionalInt;
  */
 record ClusterSecrets(Map<String, Optional<Secret>> named, Forecast.Keystore keystore, Optional<Credentials> access) {
 
-    /** Can throw a DeniedException. */
+    /** Reads the Secrets of a cluster. It can throw a DeniedException. */
     static ClusterSecrets read(ClusterSpec spec, Observation found, boolean reload, Instant now) {
         Map<String, Optional<Secret>> named = new HashMap<>();
         spec.secrets().forEach(name -> named.put(name, spec.files().secret(name)));
@@ -58,7 +58,7 @@ record ClusterSecrets(Map<String, Optional<Secret>> named, Forecast.Keystore key
                 Optional.of(credentials));
     }
 
-    /** For a user who may not read Secrets. */
+    /** The result for a user who may not read Secrets. */
     static ClusterSecrets unread(OptionalInt generation) {
         return new ClusterSecrets(
                 Map.of(), new Forecast.Keystore(generation, Optional.empty(), List.of()), Optional.empty());

@@ -29,7 +29,7 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
         return names;
     }
 
-    /** Those of them whose changes can restart nodes. */
+    /** The names of the Secrets whose changes can restart nodes. */
     Set<String> keystoreSecrets() {
         return Stream.concat(
                         asked.getSpec().secureSettings().stream().map(SecureSettingsRef::secretName),

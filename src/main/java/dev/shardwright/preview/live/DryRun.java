@@ -35,7 +35,7 @@ record DryRun(
         return id.kind().equals(HasMetadata.getKind(kind));
     }
 
-    /** For a resource that is not in the files. */
+    /** The result for a resource that is not in the files. */
     static DryRun unchanged(ResourceId id, ObjectNode live) {
         return new DryRun(id, Change.UNCHANGED, Optional.of(live), Optional.of(live), new Findings());
     }

@@ -49,7 +49,7 @@ public record Forecast(ElasticCluster cluster, Observation seen, Plan plan, Inst
         return plan.nodes().stream().filter(node -> node.node().equals(name)).findFirst();
     }
 
-    /** Empty if the spec does not have the pool. */
+    /** The inputs of the pods of a pool; empty if the spec does not have the pool. */
     Optional<PodInputs> inputs(String pool) {
         return cluster.getSpec().pool(pool).map(found -> PodInputs.of(cluster, found, seen.secureSettings()));
     }

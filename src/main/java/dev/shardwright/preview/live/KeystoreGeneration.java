@@ -32,7 +32,7 @@ final class KeystoreGeneration {
             Integer generation = stored.get().secureSettingsGeneration();
             return generation == null ? OptionalInt.empty() : OptionalInt.of(generation);
         }
-        // Earlier releases have stored only the digest.
+        // Releases up to f8f6de86 have stored only the digest.
         EffectiveSpec.Draft draft = spec.draft(found);
         return Stream.concat(
                         Stream.of(OptionalInt.empty()),

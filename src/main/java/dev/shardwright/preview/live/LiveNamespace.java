@@ -89,7 +89,7 @@ final class LiveNamespace {
                 .toList();
     }
 
-    /** Those in the files, and the others. */
+    /** The resources of a kind: those in the files, and the others in the namespace. */
     List<DryRun> known(Class<? extends HasMetadata> kind, Consumer<String> denied) {
         return Stream.concat(runs.values().stream().filter(run -> run.is(kind)), others(kind, denied).stream())
                 .toList();

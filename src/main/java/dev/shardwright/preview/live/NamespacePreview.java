@@ -154,7 +154,7 @@ final class NamespacePreview {
         }
     }
 
-    /** As without a cluster. */
+    /** Compares the specs before and after a dry run, as a preview without a cluster does. */
     private void compareSpecs(DryRun run) {
         List<Manifest> old = run.before().stream().map(this::asFile).toList();
         OldFiles.of(old, namespace.name(), Instant.now())
@@ -245,7 +245,7 @@ final class NamespacePreview {
         run.findings().add(report.build());
     }
 
-    /** Empty if it is not known. */
+    /** A Secret that a Kibana uses; empty if it is not known. */
     private Optional<Secret> kibanaSecret(String name, FileObjects objects, Findings findings) {
         String why;
         try {

@@ -71,7 +71,9 @@ final class References {
         }
     }
 
-    /** Only a warning, because the resource waits for its cluster, which other files may contain. */
+    /**
+     * A missing cluster is only a warning, because the resource waits for its cluster, which other files may contain.
+     */
     private void cluster(String field, String name) {
         List<String> denied = new ArrayList<>();
         if (namespace.known(ElasticCluster.class, denied::add).stream()

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** The sentences that the text and the Markdown share. */
 record Wording(Preview preview) {
-    /** They break a line, control the terminal, or change the direction of the text. */
+    /** These characters break a line, control the terminal, or change the direction of the text. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9.]*");
@@ -64,7 +64,7 @@ record Wording(Preview preview) {
                 + name(id.name());
     }
 
-    /** For example {@code 5 of 8 nodes restart, 1 is removed}. It has no text from the files. */
+    /** A summary such as {@code 5 of 8 nodes restart, 1 is removed}. It has no text from the files. */
     String headline(ResourceReport report) {
         String unit = report.id().kind().equals("Kibana") ? "pod" : "node";
         List<String> effects = new ArrayList<>();

@@ -35,7 +35,7 @@ record CelUrl(String scheme, String hostname, String path, String query) {
                 group(parts, "path").contains("#") ? "" : withoutFragment(group(parts, "query"))));
     }
 
-    /** By name. The rules only count them. */
+    /** The parameters of the query, by name. The rules only count them. */
     Map<String, String> parameters() {
         return Arrays.stream(query.split("&", -1))
                 .filter(pair -> !pair.isEmpty()

@@ -37,7 +37,7 @@ final class Schemas {
                 .collect(Collectors.joining("/"));
     }
 
-    /** For example {@code spec.nodePools[data]} or {@code spec.plugins[0]}. */
+    /** The path of an entry in a list, for example {@code spec.nodePools[data]} or {@code spec.plugins[0]}. */
     static String pathOf(String path, JsonNode list, JsonNode entry, int index) {
         String key = list.path(KEYS).size() == 1 ? keyOf(list, entry) : "";
         return path + "[" + (key.isEmpty() ? String.valueOf(index) : key) + "]";
@@ -47,7 +47,10 @@ final class Schemas {
         return path.isEmpty() ? field : path + "." + field;
     }
 
-    /** The same entry in an earlier list; a missing node if there is none, or if the entries have no key. */
+    /**
+     * The entry of an earlier list that has the key of this entry; a missing node if there is none, or if the entries
+     * have no key.
+     */
     static JsonNode earlier(JsonNode list, JsonNode entry, JsonNode before) {
         if (!list.has(KEYS)) {
             return MissingNode.getInstance();

@@ -30,15 +30,15 @@ enum DeletionRule {
         return status.finishedAt() == null && !isScheduled(resource) ? Cancel : Keep;
     }
 
-    /**
-     * Whether an earlier version of the operator created the Snapshot for a schedule. The policy in its spec is then
-     * not from a user.
-     */
+    /** Whether release e168811 created the Snapshot for a schedule. The policy in its spec is then not from a user. */
     static boolean isOfEarlierVersion(Snapshot resource) {
         return isScheduled(resource) && !annotations(resource).containsKey(Labels.DEFAULT_DELETION_POLICY);
     }
 
-    /** One of the two is sufficient: users remove the label to exclude a snapshot from retention. */
+    /**
+     * The annotation or the label of a schedule is sufficient: users remove the label to exclude a snapshot from
+     * retention.
+     */
     private static boolean isScheduled(Snapshot resource) {
         return annotations(resource).containsKey(Labels.SCHEDULED_AT)
                 || Copies.of(resource.getMetadata().getLabels()).containsKey(Labels.SCHEDULE);

@@ -35,7 +35,8 @@ record EarlierSnapshot(
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /**
-     * Returns the snapshot, and makes the resource a copy of the one for which it was taken. Empty if the resource is new.
+     * Returns the snapshot, and makes the resource a copy of the one for which it was taken. The result is empty if the
+     * resource is new.
      *
      * @throws FailedException if the resource is not new, and its snapshot does not exist
      */

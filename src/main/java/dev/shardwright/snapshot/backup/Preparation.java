@@ -64,7 +64,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
         return origins;
     }
 
-    /** Null if the cluster does not report them. */
+    /** The plugins of the cluster; null if it does not report them. */
     private List<String> plugins() {
         return cluster.ask(api -> Reply.answer(api.featuresOfNodes().asOptional()))
                 .map(features -> features.plugins().stream().sorted().toList())

@@ -76,7 +76,7 @@ final class PresenceCheck {
         }
     }
 
-    /** Empty if there is nothing to look for, or if the repository cannot tell. */
+    /** The occasion to look for a snapshot; empty if there is nothing to look for, or if the repository cannot tell. */
     private static Optional<Occasion> occasion(Snapshot snapshot, SnapshotRepository repository) {
         // Retention deletes the snapshot of an expired Snapshot on purpose.
         if (!(isComplete(snapshot) || isLost(snapshot))
@@ -118,7 +118,10 @@ final class PresenceCheck {
         return isLost(snapshot) ? !isListed : isListed && !isNewest(snapshot);
     }
 
-    /** Empty without an answer, so that the other Snapshots do not ask again. */
+    /**
+     * The UUIDs of the snapshots in a repository. Without an answer the result is empty, so that the other Snapshots do
+     * not ask again.
+     */
     private static Optional<Set<String>> list(SnapshotRepository repository, TargetCluster cluster) {
         try {
             return Optional.of(cluster.require(api -> api.snapshotUuids(Registration.name(repository))));

@@ -68,7 +68,7 @@ final class SnapshotCounts {
         return name(resource, Origin.uid(resource));
     }
 
-    /** The same for an earlier resource with this UID. */
+    /** The name that the snapshot of an earlier resource with this UID has in the repository. */
     static String name(Snapshot resource, String uid) {
         return resource.getMetadata().getName() + "-" + uid.substring(0, Math.min(uid.length(), UID_DIGITS));
     }

@@ -80,7 +80,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                     prepare();
                 }
             }
-            run.annotate(Origin.annotation(run.resource())); // if an earlier version of the operator has started it
+            // A release up to 5b8961f7 may have started it without this annotation.
+            run.annotate(Origin.annotation(run.resource()));
             SnapshotInfo started = find().orElseGet(this::start);
             complete(waitForEnd(started));
         } catch (FailedException e) {

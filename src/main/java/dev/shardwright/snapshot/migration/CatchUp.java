@@ -59,7 +59,10 @@ final class CatchUp {
         return ended.plus(FRESH).isBefore(now);
     }
 
-    /** The same for a round in the status, for example if the source did not answer since. */
+    /**
+     * Whether the round in the status ended so long ago that much may have been written since. This happens, for
+     * example, if the source did not answer in the meantime.
+     */
     static boolean isOutdated(CatchUpStatus last, Instant now) {
         Optional<Instant> began = Timestamps.parse(last.startedAt());
         return began.isPresent()

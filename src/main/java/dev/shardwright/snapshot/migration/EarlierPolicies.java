@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Saves once more the ILM policies that an earlier version of the operator has copied into an ElasticCluster. It did not
- * wait for its role, and ILM runs a policy with the roles that its writer had.
+ * Saves once more the ILM policies that a release up to acd519a3 has copied into an ElasticCluster. It did not wait for
+ * its role, and ILM runs a policy with the roles that its writer had.
  *
  * @param finished the other work for a Migration that has finished
  */

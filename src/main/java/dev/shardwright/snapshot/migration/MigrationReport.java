@@ -237,7 +237,7 @@ final class MigrationReport {
                         + " create a Migration with another name");
     }
 
-    /** It is not safe to continue or to set anything back. */
+    /** The status of a Migration that was put back, if it is not safe to continue or to set anything back. */
     MigrationStatus putBack(String message) {
         return succeeded(next().phase(Phase.Ended).finishedAt(text()), "False", SnapshotReason.PutBack, message);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class MigrationSpecCheck {
     private MigrationSpecCheck() {}
 
-    /** The first problem. */
+    /** The first problem in the spec of a Migration; empty if it has none. */
     public static Optional<String> problem(Migration migration) {
         MigrationSpec spec = migration.getSpec();
         return RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())

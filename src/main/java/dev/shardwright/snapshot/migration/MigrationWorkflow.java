@@ -59,7 +59,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         // The operator may have been stopped after it opened the source.
         context.references().releaseSecrets(context.migration());
         if (context.status().startedAt() != null) {
-            // An earlier version of the operator may have started it without this annotation.
+            // A release up to 5b8961f7 may have started it without this annotation.
             context.run().annotate(Origin.annotation(context.migration()));
         }
         while (!isOver(context.migration())) {

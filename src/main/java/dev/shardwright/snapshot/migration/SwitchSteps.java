@@ -55,7 +55,7 @@ final class SwitchSteps {
                         : context.report().at(Phase.StartingPolicies));
     }
 
-    /** An earlier version of the operator has reached the switch without a check of the target. */
+    /** Prepares the target if a release up to 5b8961f7 has reached the switch without a check of it. */
     private void prepareLate() {
         SourceIndices source = context.source();
         context.write(context.status().toBuilder()

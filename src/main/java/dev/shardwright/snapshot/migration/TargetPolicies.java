@@ -89,8 +89,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     /**
-     * Earlier versions of the operator have restored the copies of a cutover with their policies. These are removed before
-     * a policy is created, unless the status is older than a switch.
+     * Releases up to 5b8961f7 have restored the copies of a cutover with their policies. These are removed before a
+     * policy is created, unless the status is older than a switch.
      */
     void stopEarlier() {
         if (migration.getSpec().cutover() == null

@@ -50,7 +50,7 @@ record TargetPreparation(
                 .or(() -> IgnoredSettings.problem(spec));
     }
 
-    /** Whether the last check has found everything. An earlier version of the operator has made none. */
+    /** Whether the last check has found everything. Releases up to 5b8961f7 have made none. */
     boolean isReady() {
         return recorded().ready();
     }

@@ -36,9 +36,9 @@ record OwnRegistrations(String uid, List<String> digests) {
     }
 
     /**
-     * The registrations for a status of an earlier operator version, which has no such digests. It contains the digest
-     * of the registration. For S3, this includes the name of the client, which other clients rarely set. For a
-     * directory, it does not prove who registered it.
+     * The registrations for a status of release e168811, which has no such digests. It contains the digest of the
+     * registration. For S3, this includes the name of the client, which other clients rarely set. For a directory, it
+     * does not prove who registered it.
      */
     private static List<String> ofEarlierVersion(String uid, SnapshotRepositoryStatus status) {
         return "s3".equals(status.type()) && status.registered() != null

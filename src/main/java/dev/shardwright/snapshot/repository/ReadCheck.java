@@ -64,7 +64,7 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) 
         };
     }
 
-    /** More than one, because the newest may be in progress. */
+    /** Asks for more than one snapshot, because the newest may be in progress. */
     private Outcome<List<SnapshotInfo>> askForList() {
         return cluster.ask(api -> isExternal
                 ? api.snapshots(found.name())

@@ -41,7 +41,10 @@ public record Registration(String name, String type, Map<String, String> setting
                 .orElse(resource.getMetadata().getName());
     }
 
-    /** Why spec.settings is not valid: it contains a setting for which there is a field. Empty if it is valid. */
+    /**
+     * Why spec.settings is not valid: it contains a setting for which there is a field. The result is empty if it is
+     * valid.
+     */
     static Optional<String> problem(SnapshotRepository resource) {
         String fields = "." + RepositoryTypes.of(resource.getSpec()).name();
         return new TreeSet<>(fields(resource).keySet())
@@ -171,7 +174,7 @@ public record Registration(String name, String type, Map<String, String> setting
 
     /** Whether an existing registration can be used or changed. */
     enum Usability {
-        /** It has the required settings, or another client has registered the same storage location. */
+        /** The registration has the required settings, or another client has registered the same storage location. */
         Usable,
         /** There is no registration, or an earlier one of this resource. */
         MayBeRegistered,

@@ -13,7 +13,7 @@ public final class RepositorySpecCheck {
     private RepositorySpecCheck() {}
 
     /**
-     * All problems.
+     * All problems in the spec of a repository.
      *
      * @param all the repositories in its namespace
      * @param support that of its cluster; empty if the cluster is not known

@@ -35,7 +35,7 @@ record Coverage(
         boolean onlyState,
         boolean marked,
         List<String> lifecycles) {
-    /** Only indices, all of which are compared. */
+    /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 
     Coverage {

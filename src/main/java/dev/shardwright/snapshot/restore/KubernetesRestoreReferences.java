@@ -129,7 +129,7 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
         return restore.getStatus().record() == null ? earlierRecord(restore) : RestoreRecord.of(restore.getStatus());
     }
 
-    /** The record of a restore that an earlier version of the operator has started. */
+    /** The record of a restore that release e168811 has started. */
     private Optional<RestoreRecord> earlierRecord(Restore restore) {
         return Optional.ofNullable(client.configMaps()
                         .inNamespace(restore.getMetadata().getNamespace())

@@ -35,7 +35,7 @@ final class MissingShards {
         return missing;
     }
 
-    /** For example: orders (shard 0), logs (shards 1, 4). */
+    /** Names the missing shards for a message, for example: orders (shard 0), logs (shards 1, 4). */
     static String describe(Map<String, List<Integer>> missing) {
         return ShortList.of(missing.entrySet().stream()
                 .map(index -> index.getKey() + " (" + describe(index.getValue()) + ")")

@@ -116,7 +116,7 @@ record PreflightNotes(
                         + ". Create them, or set spec.includeGlobalState to true to restore all policies";
     }
 
-    /** It is not known which indices need a plugin. */
+    /** A note about plugins that the cluster lacks. It is not known which indices need them. */
     private Optional<String> plugins() {
         Set<String> absent = new TreeSet<>(counts.map(Counts::plugins).orElse(List.of()));
         if (facts.features().isEmpty()) {

@@ -61,7 +61,7 @@ record RepeatRule(
                 && new RepositoryRef(name.replaceFirst("-delta-[0-9]+$", "-target")).equals(spec.repositoryRef());
     }
 
-    /** Empty if the Restore may run. */
+    /** Why the Restore must not run again; empty if it may run. */
     Optional<Refusal> refusal() {
         if (isHarmless && !Origin.isCopy(restore)) {
             return Optional.empty();

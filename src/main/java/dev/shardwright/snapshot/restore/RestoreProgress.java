@@ -44,7 +44,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
         return progress.isDone() ? progress : new RestoreProgress(shards, allOf(recoveries(cluster, indices)));
     }
 
-    /** The same for all indices of a restore, including the system indices. */
+    /** Reads the current progress of all indices of a restore, including the system indices. */
     static RestoreProgress of(TargetCluster cluster, RestoreRecord record) {
         RestoreProgress others = record.targets().isEmpty()
                 ? new RestoreProgress(List.of(), List.of())

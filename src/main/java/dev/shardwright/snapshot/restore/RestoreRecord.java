@@ -92,7 +92,7 @@ record RestoreRecord(
         return Optional.ofNullable(status.record()).flatMap(text -> PackedJson.unpack(text, RestoreRecord.class));
     }
 
-    /** Reads the record from the ConfigMap in which an earlier version of the operator stored it. */
+    /** Reads the record from the ConfigMap in which release e168811 stored it. */
     static Optional<RestoreRecord> of(ConfigMap map) {
         return new PackedJson("restore.json").read(map, RestoreRecord.class);
     }

@@ -117,7 +117,7 @@ final class RestoreReport {
                         + (record.coverage().onlyState() ? state() : preflight.indices() + " indices"));
     }
 
-    /** The same status with another record. */
+    /** The current status with another record. */
     RestoreStatus recorded(RestoreRecord record) {
         return before.toBuilder().record(record.text()).build();
     }

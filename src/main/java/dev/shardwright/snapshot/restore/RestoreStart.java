@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 sealed interface RestoreStart {
     /**
-     * None of its indices exists.
+     * None of the indices of the restore exists.
      *
      * @param open the indices that will be overwritten and are still open
      */
@@ -23,7 +23,7 @@ sealed interface RestoreStart {
     }
 
     /**
-     * Its indices exist and were restored from this snapshot.
+     * The indices of the restore exist, and were restored from this snapshot.
      *
      * @param made the indices, by name
      */

@@ -117,7 +117,7 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
     }
 
     /**
-     * What the cluster shows.
+     * What the cluster shows about the start of a restore.
      *
      * @param record the record with the indices that the data streams have there
      */

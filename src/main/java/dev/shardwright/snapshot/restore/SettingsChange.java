@@ -31,9 +31,9 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
 
     /** The settings of an index with a block cannot be changed. */
     enum Scope {
-        /** Skip these indices. */
+        /** The indices with a block are skipped. */
         SkipBlocked,
-        /** Include these indices. */
+        /** The indices with a block are included. */
         All
     }
 

@@ -95,8 +95,8 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
     }
 
     /**
-     * The repository of the drill, which shows the cluster. Empty if no repository with this name exists in that
-     * cluster any more. The answer of another cluster would be wrong.
+     * The repository of the drill, which shows the cluster. The result is empty if no repository with this name exists
+     * in that cluster any more. The answer of another cluster would be wrong.
      */
     private static Optional<SnapshotRepository> repository(ScheduleView view, DrillRun drill) {
         RestoreStatus status = drill.restore().getStatus();

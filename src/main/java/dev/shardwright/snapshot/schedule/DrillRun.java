@@ -38,7 +38,7 @@ record DrillRun(Restore restore, Instant due) {
     /** The pattern for the rename: the prefix is added before the name in the snapshot. */
     private static final String ALL = "(.+)";
 
-    /** The whole name. */
+    /** The replacement that stands for the whole name. */
     private static final String SAME = "$1";
 
     /** The reasons for a successful Restore with a comparison of the documents. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param skipped the newest run that was skipped
  */
 record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, Optional<ScheduledRun> skipped) {
-    /** More skipped runs are not counted. */
+    /** Skipped runs are counted only up to this number. */
     static final int MANY = 100;
 
     static RecordedTimes ofRuns(SnapshotScheduleStatus status) {

@@ -42,9 +42,9 @@ record Run(Snapshot snapshot, Instant due) {
         PARTIAL,
         /** There is no snapshot. */
         FAILED,
-        /** It was good, and is not in the repository now. It can come back, for example with its volume. */
+        /** The snapshot was good, and is not in the repository now. It can come back, for example with its volume. */
         LOST,
-        /** It has not ended, or its result is not known. */
+        /** The snapshot has not ended, or its result is not known. */
         UNKNOWN
     }
 

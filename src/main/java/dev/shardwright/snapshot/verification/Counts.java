@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * @param countedAt when the count before the snapshot ended. The snapshot contains the same time, so that a later count
  *     is not used for it. Null if there was no such count
  * @param plugins the plugins of the cluster that took the snapshot; null if they are not known
- * @param streams the indices of each data stream; null if there is no data stream, or if an earlier version of the
- *     operator has counted
+ * @param streams the indices of each data stream; null if there is no data stream, or if a release up to 5b8961f7 has
+ *     counted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Counts(
@@ -53,12 +53,12 @@ public record Counts(
         this(snapshot, names, indices, null);
     }
 
-    /** The same counts, with the plugins of the cluster; null if they are not known. */
+    /** A copy of these counts with the plugins of the cluster, which are null if they are not known. */
     public Counts withPlugins(List<String> known) {
         return new Counts(snapshot, names, indices, countedAt, known, streams);
     }
 
-    /** The same counts, with the indices of each data stream. */
+    /** A copy of these counts with the indices of each data stream. */
     public Counts withStreams(Map<String, List<String>> members) {
         return new Counts(snapshot, names, indices, countedAt, plugins, members);
     }

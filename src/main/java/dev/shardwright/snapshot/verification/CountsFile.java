@@ -45,7 +45,7 @@ public final class CountsFile {
                 .filter(counts -> counts.snapshot().equals(status.snapshot()));
     }
 
-    /** The same, if the Snapshot has finished. Before, the counts are not complete. */
+    /** Reads the counts for a Snapshot that has finished; empty before that, because they are not complete. */
     public static Optional<Counts> findFinal(KubernetesClient client, Snapshot snapshot) {
         return snapshot.hasFinished() ? find(client, snapshot) : Optional.empty();
     }

@@ -87,7 +87,7 @@ public record IndexCount(
         return Optional.ofNullable(origin).map(IndexOrigin::mount);
     }
 
-    /** The same index without a count. */
+    /** A copy of this entry without a count, and with the reason for that. */
     public IndexCount without(String why) {
         return new IndexCount(null, shards, null, null, null, null, why, null, origin);
     }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param policy the index lifecycle policy; null if there is none
  * @param aliases the names of its aliases, with true if the index is the write index of the alias
  * @param allocation its allocation filters, without the prefix {@code index.routing.allocation.}
- * @param readOnly whether the index is blocked for writes; null if an earlier version of the operator has counted it
+ * @param readOnly whether the index is blocked for writes; null if a release before 5b8961f7 has counted it
  * @param mount where its documents are; null if it is not mounted
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

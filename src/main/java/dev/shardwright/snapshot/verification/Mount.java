@@ -18,7 +18,7 @@ import java.util.Optional;
 public record Mount(String repository, String repositoryUuid, String snapshot) {
     private static final String PREFIX = "index.store.snapshot.";
 
-    /** Empty if the index is not mounted. */
+    /** Where the documents of an index are; empty if it is not mounted. */
     public static Optional<Mount> of(IndexDetails index) {
         Map<String, String> settings = index.settings();
         return "snapshot".equals(settings.get("index.store.type"))

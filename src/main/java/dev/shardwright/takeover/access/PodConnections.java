@@ -6,6 +6,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 /** Reaches Elasticsearch in a pod. */
 public interface PodConnections {
-    /** It sends nothing yet, and can throw a {@link KubernetesFailure}. */
+    /** Creates a client for a pod. This sends nothing yet, and can throw a {@link KubernetesFailure}. */
     TakeoverApi to(Pod pod, PodLogin login);
 }

@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  * @param current by the name of the setting
  */
 record KeptKeys(Map<String, String> current, Set<String> earlier) {
-    /** It marks a Secret that the command has created. A rollback leaves it, because it can be the last copy. */
+    /**
+     * This label marks a Secret that the command has created. A rollback leaves it, because it can be the last copy.
+     */
     private static final String LABEL = "takeover." + Names.GROUP + "/kibana-keys";
 
     static String secretName(TakeoverRecord record, String namespace) {

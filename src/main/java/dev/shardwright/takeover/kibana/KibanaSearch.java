@@ -56,7 +56,7 @@ record KibanaSearch(Kubernetes kubernetes, SourceFacts facts, Findings findings)
                 .toList();
     }
 
-    /** Those next to the cluster come first. */
+    /** Finds the old Kibanas. Those next to the cluster come first. */
     List<OldKibana> find() {
         Namespace own = facts.namespace();
         Set<String> known = new TreeSet<>();

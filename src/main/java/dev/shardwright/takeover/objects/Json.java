@@ -23,7 +23,7 @@ public final class Json {
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .build();
 
-    /** It reads the operator's resources as the operator does: fields of a newer version do no harm. */
+    /** This mapper reads the operator's resources as the operator does: fields of a newer version do no harm. */
     private static final ObjectMapper RESOURCES = new ObjectMapper();
 
     static {

@@ -35,8 +35,8 @@ public final class UsedObjects {
     }
 
     /**
-     * It goes by the names of the fields, which all kinds choose alike: secretName, or name below secretKeyRef. So it
-     * also finds them in the pod templates of custom resources, and in the many kinds of volumes.
+     * The search goes by the names of the fields, which all kinds choose alike: secretName, or name below secretKeyRef.
+     * So it also finds them in the pod templates of custom resources, and in the many kinds of volumes.
      */
     private static void collect(JsonNode part, String field, Set<String> found) {
         if (part.isArray()) {

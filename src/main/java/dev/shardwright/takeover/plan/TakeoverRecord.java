@@ -52,7 +52,7 @@ public record TakeoverRecord(
 
     private static final String KEY = "takeover.json";
 
-    /** The record of an earlier release has no Kibanas. */
+    /** The record of a release up to f8f6de86 has no Kibanas. */
     public TakeoverRecord {
         kibanas = kibanas == null ? List.of() : kibanas;
     }

@@ -40,7 +40,7 @@ public record NodeSet(SourceKind kind, StatefulSet statefulSet, Container contai
         return Optional.empty();
     }
 
-    /** It uses the marks that convert uses, but takes no StatefulSet for Elastic's chart that only resembles it. */
+    /** This uses the marks that convert uses, but takes no StatefulSet for Elastic's chart that only resembles it. */
     private static Optional<SourceKind> kindOf(StatefulSet set, Container container) {
         boolean hasUsualName = container.getName().equals(Names.CONTAINER);
         if (isOfEck(set)) {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The remaining work for a finished resource: its status follows the generation, and it gets what an earlier version of the
- * operator did not write. This does not change its result.
+ * The remaining work for a finished resource: its status follows the generation, and it gets what releases up to
+ * 5b8961f7 did not write. This does not change its result.
  *
  * @param <R> the resource
  * @param <S> its status

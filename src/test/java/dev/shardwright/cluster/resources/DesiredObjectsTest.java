@@ -236,7 +236,7 @@ class DesiredObjectsTest {
                 .doesNotContainKey(Labels.INSTANCE);
     }
 
-    /** Guarantee 7, and a claim template can never change. */
+    /** An upgrade of the operator must restart no pod, and a claim template can never change. */
     @Test
     void labelsChangeNoRevisionAndNoClaimTemplate() {
         StatefulSet existing = statefulSet(cluster, "data", 2, Optional.empty());

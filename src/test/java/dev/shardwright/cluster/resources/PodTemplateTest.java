@@ -94,7 +94,7 @@ class PodTemplateTest {
         });
     }
 
-    /** Guarantee 1: the offer is an optional volume, so its removal changes no template. Only masters mount it. */
+    /** The offer to form a cluster is an optional volume, so its removal changes no template. Only masters mount it. */
     @Test
     void onlyMastersSeeTheOfferAndTheyStartWithoutIt() {
         assertThat(spec("", "8.19.21", "master").getVolumes())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Guarantee 7: an operator upgrade restarts no pod (ECK #7359, #6765, opensearch #1580). */
+/** An operator upgrade restarts no pod (ECK #7359, #6765, opensearch #1580). */
 class RevisionTest {
     private static final String POOL = """
             name: all

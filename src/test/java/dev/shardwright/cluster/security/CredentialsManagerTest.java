@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Guarantee 9: existing credentials are kept, and missing ones are created. */
+/** Existing credentials are kept, and missing ones are created. */
 class CredentialsManagerTest {
     private final CredentialsManager manager = new CredentialsManager();
     private ElasticCluster cluster = Fixtures.cluster();

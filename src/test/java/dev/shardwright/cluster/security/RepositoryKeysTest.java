@@ -57,7 +57,7 @@ class RepositoryKeysTest {
                 .isEqualTo(encoded("azure.client.backups.", ACCOUNT));
     }
 
-    /** Nodes would not start. */
+    /** Nodes would not start with invalid credentials in their keystore. */
     @Test
     void invalidCredentialsNeverReachTheKeystore() {
         Map<String, String> stored = Map.of("azure.client.backups.account", "a", "azure.client.backups.key", "k");

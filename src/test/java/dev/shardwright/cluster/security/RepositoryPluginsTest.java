@@ -57,7 +57,7 @@ class RepositoryPluginsTest {
         assertThat(has(GCS)).isFalse();
     }
 
-    /** Pods of an earlier operator version do not check their keystore, so they must not get the keys by a reload. */
+    /** Pods from releases up to 5b8961f7 do not check their keystore, so they must not get the keys by a reload. */
     @ParameterizedTest
     @ValueSource(strings = {"image: mine", "plugins: ['https://example.org/download?id=7']"})
     void pluginThatOnlyAPodCanSeeNeedsNewPodsOnce(String fields) {
@@ -90,7 +90,10 @@ class RepositoryPluginsTest {
         assertThat(has(S3)).isTrue();
     }
 
-    /** Guarantee 7. The registry of the operator may have an image with the plugin under the official name. */
+    /**
+     * An upgrade of the operator must restart no pod. The registry of the operator may have an image with the plugin
+     * under the official name.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"", "image: mine"})
     void keysThatAnEarlierOperatorStoredRestartNoPod(String fields) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Guarantee 9: all nodes trust a new authority before it signs, and trust the old one until it is no longer used. */
+/** All nodes trust a new authority before it signs, and trust the old one until it is no longer used. */
 class RotationTest {
     private final Store store = new Store();
 

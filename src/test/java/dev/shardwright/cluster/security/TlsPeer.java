@@ -24,7 +24,7 @@ record TlsPeer(Optional<IssuedCertificate> own, String trusted) {
                 trusted);
     }
 
-    /** With the three files of a stored Secret. */
+    /** A peer with the three files of a stored Secret. */
     static TlsPeer of(Store store, String secret) {
         return of(store, secret, store.text(secret, "ca.crt").orElseThrow());
     }

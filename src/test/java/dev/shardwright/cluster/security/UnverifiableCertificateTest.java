@@ -173,7 +173,10 @@ class UnverifiableCertificateTest {
         assertThat(withIssuer.copy().orElseThrow().trust().orElseThrow()).endsWith(ROOT.certificate());
     }
 
-    /** They use OpenSSL, which accepts neither the certificate itself nor its issuer in place of the root. */
+    /**
+     * Kibana and applications use OpenSSL, which accepts neither the certificate itself nor its issuer in place of the
+     * root.
+     */
     @Test
     void kibanaAndApplicationsGetThePublicRoot() {
         store.specify(OWN_CERTIFICATE);

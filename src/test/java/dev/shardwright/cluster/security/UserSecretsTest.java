@@ -87,7 +87,7 @@ class UserSecretsTest {
         assertThat(store.reconcile().secureSettingsGeneration()).hasValue(1);
     }
 
-    /** Guarantee 7: an upgrade restarts no node. */
+    /** An upgrade restarts no node. */
     @Test
     void entryThatNodesHaveWithALineBreakStaysAsItIs() {
         store.specify("secureSettings: [{secretName: a}]");

@@ -15,7 +15,7 @@ class LastRestartTest {
         return Scene.running("master 3 master", "data 2 data");
     }
 
-    /** With the ControllerRevisions that the pods have. */
+    /** A changed cluster with the ControllerRevisions that its pods have. */
     private static Scene changed() {
         return unchanged()
                 .changed()

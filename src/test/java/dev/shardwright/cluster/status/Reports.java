@@ -43,7 +43,7 @@ final class Reports {
         return Conditions.find(StatusReport.of(report).conditions(), type).orElseThrow();
     }
 
-    /** For example: True NodesFailing: the message. */
+    /** A condition as text, for example "True NodesFailing: the message". */
     static String text(ReconcileResult report, String type) {
         Condition condition = condition(report, type);
         return condition.getStatus() + " " + condition.getReason() + ": " + condition.getMessage();

@@ -97,7 +97,7 @@ final class IndexStory extends Story {
         }
     }
 
-    /** From one index to the next. */
+    /** Moves the aliases from one index to the next. */
     private void moveAliases(ObjectNode indices) {
         String from = words.keyOf(indices);
         String to = NAMES.get(1 - NAMES.indexOf(from));

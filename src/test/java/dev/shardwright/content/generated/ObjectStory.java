@@ -120,7 +120,7 @@ final class ObjectStory extends Story {
         return kind.equals("lifecyclePolicies") ? Server.object().set("policy", body) : body;
     }
 
-    /** Without the dates and the marks of the operator; missing if it does not exist. */
+    /** The stored object without the dates and the marks of the operator; a missing node if it does not exist. */
     private JsonNode stored(String name) {
         Server.Answer answer = server.send("GET", PATHS.get(kind) + name, null);
         assertThat(answer.status()).as(answer.toString()).isIn(200, 404);

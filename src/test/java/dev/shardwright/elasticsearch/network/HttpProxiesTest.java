@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only the decisions: nothing is connected to. */
+/** Tests only the decisions, and opens no connection. */
 class HttpProxiesTest {
     private static Optional<HttpProxies.Proxy> proxy(Map<String, String> environment, String host, boolean tls) {
         return HttpProxies.of(environment, "k8s.corp").to(Endpoint.named(host, 9200), tls);

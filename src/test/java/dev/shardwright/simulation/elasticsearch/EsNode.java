@@ -53,7 +53,7 @@ public final class EsNode {
         this.pod = pod;
     }
 
-    /** node.name. */
+    /** The setting node.name. */
     public String name() {
         return name;
     }
@@ -80,7 +80,7 @@ public final class EsNode {
         return version;
     }
 
-    /** node.roles. */
+    /** The setting node.roles. */
     public List<String> roles() {
         return roles;
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Guarantee 5: no data node is upgraded while a node of a colder tier runs an older version, because shards cannot move
- * to an older version. Master nodes are upgraded last, and nodes that are removed are not upgraded.
+ * No data node is upgraded while a node of a colder tier runs an older version, because shards cannot move to an older
+ * version. Master nodes are upgraded last, and nodes that are removed are not upgraded.
  */
 final class ColderTiersFirst implements Guarantee {
     private static final List<String> COLDEST_FIRST =

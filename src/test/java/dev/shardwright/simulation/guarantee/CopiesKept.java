@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Guarantee 5: the operator never stops two nodes with copies of the same shard at once, and never stops the node with
- * the only started copy. Exceptions: there is no second node in the tier of the shard, its data is in a snapshot
- * repository, or the user has overridden the rule.
+ * The operator never stops two nodes with copies of the same shard at once, and never stops the node with the only
+ * started copy. Exceptions: there is no second node in the tier of the shard, its data is in a snapshot repository, or
+ * the user has overridden the rule.
  */
 final class CopiesKept implements Guarantee {
     private final Downtime downtime;

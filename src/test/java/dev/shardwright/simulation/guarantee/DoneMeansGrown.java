@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 
-/** Guarantee 12: when the operator reports that nothing is left to do, each volume has at least the size in the spec. */
+/** When the operator reports that nothing is left to do, each volume has at least the size in the spec. */
 final class DoneMeansGrown implements Guarantee {
     private int statusWrites;
 

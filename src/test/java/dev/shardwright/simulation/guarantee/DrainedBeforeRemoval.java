@@ -4,8 +4,8 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Shard;
 
 /**
- * Guarantee 3: a node is removed only when it holds no shard copy, including relocating ones, and its volume
- * does not have the last copy of a shard.
+ * A node is removed only when it holds no shard copy, including relocating ones, and its volume does not have the last
+ * copy of a shard.
  */
 final class DrainedBeforeRemoval implements Guarantee {
     @Override

@@ -7,7 +7,7 @@ import dev.shardwright.simulation.elasticsearch.Votes;
 import java.util.List;
 
 /**
- * Guarantee 5: what the disruption budgets allow leaves a started copy of each shard, and a majority of the voting nodes. No budget
+ * What the disruption budgets allow leaves a started copy of each shard, and a majority of the voting nodes. No budget
  * can ensure this for a shard without a replica, in a cluster of one node, or with fewer than three master nodes.
  */
 final class EvictionsSafe implements Guarantee {

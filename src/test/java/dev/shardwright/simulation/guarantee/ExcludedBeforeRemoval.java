@@ -3,7 +3,7 @@ package dev.shardwright.simulation.guarantee;
 import dev.shardwright.simulation.World;
 import java.util.Set;
 
-/** Guarantee 2: a master is removed only after it has left the voting configuration. */
+/** A master is removed only after it has left the voting configuration. */
 final class ExcludedBeforeRemoval implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {

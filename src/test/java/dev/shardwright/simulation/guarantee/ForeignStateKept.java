@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Guarantees 2 and 3: an administrator's voting exclusions and allocation filters are kept. Guarantee 1: no node gets
- * the volume of another cluster.
- */
+/** An administrator's voting exclusions and allocation filters are kept. No node gets the volume of another cluster. */
 public final class ForeignStateKept implements Guarantee {
     /** The node that an administrator excludes. It is not in the cluster. */
     public static final String FOREIGN_NODE = "somebody-elses-node";

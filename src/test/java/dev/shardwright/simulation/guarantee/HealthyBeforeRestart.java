@@ -6,8 +6,8 @@ import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.Optional;
 
 /**
- * Guarantee 5: no member is restarted while a shard is missing or recovering, unless no node could take it or the user
- * has overridden the rule. See also {@link MissingCopies}.
+ * No member is restarted while a shard is missing or recovering, unless no node could take it or the user has
+ * overridden the rule. See also {@link MissingCopies}.
  */
 final class HealthyBeforeRestart implements Guarantee {
     private final MissingCopies missing = new MissingCopies();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Guarantee 5: no master is restarted while a node without the master role still needs a restart. No dedicated master
- * is upgraded to a newer version than a data node runs.
+ * No master is restarted while a node without the master role still needs a restart. No dedicated master is upgraded to
+ * a newer version than a data node runs.
  */
 final class MastersLast implements Guarantee {
     private final MissingCopies missing = new MissingCopies();

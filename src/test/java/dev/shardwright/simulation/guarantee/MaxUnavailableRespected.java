@@ -4,7 +4,7 @@ import dev.shardwright.simulation.World;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Guarantee 5: no more members are down for a planned change than maxUnavailable allows. */
+/** No more members are down for a planned change than maxUnavailable allows. */
 final class MaxUnavailableRespected implements Guarantee {
     private final Downtime downtime;
 

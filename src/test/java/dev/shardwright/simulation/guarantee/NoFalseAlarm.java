@@ -4,7 +4,7 @@ import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
-/** Guarantee 12: Stalled is not True while the cluster only waits for something that ends by itself, such as a new host. */
+/** Stalled is not True while the cluster only waits for something that ends by itself, such as a new host. */
 final class NoFalseAlarm implements Guarantee {
     @Override
     public void always(World world) {

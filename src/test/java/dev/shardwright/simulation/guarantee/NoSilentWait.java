@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Guarantee 12: if the cluster is not at its spec and has made no progress for 15 minutes, Stalled is True and names the cause. */
+/** If the cluster is not at its spec and has made no progress for 15 minutes, Stalled is True and names the cause. */
 final class NoSilentWait implements Guarantee {
     private static final long LONGEST = 900_000;
     private static final long INTERVAL = 10_000;

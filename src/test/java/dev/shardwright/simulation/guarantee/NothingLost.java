@@ -5,7 +5,7 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Shard;
 import java.util.Optional;
 
-/** Guarantee 3: every acknowledged document is in an in-sync shard copy on an existing volume. */
+/** Every acknowledged document is in an in-sync shard copy on an existing volume. */
 final class NothingLost implements Guarantee {
     @Override
     public void after(World world, ReconcileResult result) {

@@ -6,7 +6,7 @@ import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** Guarantee 11: a resource that was put back makes no new offer to form a cluster, whatever its volumes hold. */
+/** A resource that was put back makes no new offer to form a cluster, whatever its volumes hold. */
 final class NothingRepeated implements Guarantee {
     @Override
     public void writes(World world, HasMetadata object) {

@@ -2,7 +2,7 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.simulation.World;
 
-/** Guarantee 1: a cluster forms only once and keeps its UUID. */
+/** A cluster forms only once and keeps its UUID. */
 final class OneBootstrap implements Guarantee {
     @Override
     public void always(World world) {

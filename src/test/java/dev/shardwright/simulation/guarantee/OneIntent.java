@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Guarantee 4: each node has one intent. A running node that is being drained or removed is never restarted. */
+/** Each node has one intent. A running node that is being drained or removed is never restarted. */
 final class OneIntent implements Guarantee {
     private final List<String> restarted = new ArrayList<>();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Guarantee 2: only one master at a time is excluded from voting, and never the last one. */
+/** Only one master at a time is excluded from voting, and never the last one. */
 final class OneVotingExclusionAtATime implements Guarantee {
     private List<VotingExclusion> before = List.of();
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Guarantee 2: when the operator stops nodes, a majority of the voting nodes keeps running. This is impossible for the
- * restart of one of two masters. It is always possible for a removal, because the node is first excluded from voting.
+ * When the operator stops nodes, a majority of the voting nodes keeps running. This is impossible for the restart of
+ * one of two masters. It is always possible for a removal, because the node is first excluded from voting.
  */
 final class QuorumKept implements Guarantee {
     private static final int SPARE_ONE = 3;

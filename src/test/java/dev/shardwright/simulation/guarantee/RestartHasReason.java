@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Map;
 import java.util.Optional;
 
-/** Guarantee 7: a member that matches the spec is not restarted. */
+/** A member that matches the spec is not restarted. */
 final class RestartHasReason implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {

@@ -4,7 +4,7 @@ import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import java.util.Set;
 
-/** Guarantee 5: if the spec has several nodes with a role, a planned restart never stops the last running one. */
+/** If the spec has several nodes with a role, a planned restart never stops the last running one. */
 final class RoleStaysAvailable implements Guarantee {
     /** Roles that are not checked: QuorumKept covers the masters, and the cluster works without the other roles. */
     private static final Set<String> UNCHECKED_ROLES =

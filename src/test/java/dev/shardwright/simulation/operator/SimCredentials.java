@@ -41,7 +41,7 @@ final class SimCredentials {
                 now);
     }
 
-    /** The same credentials, with the problem that the Secret of the user's certificate is missing. */
+    /** A copy of the credentials with the problem that the Secret of the user's certificate is missing. */
     static Credentials flawed(Credentials c) {
         return new Credentials(
                 c.secrets(),

@@ -18,7 +18,10 @@ final class UnlabelledObjects implements KubernetesApi {
     private final ObjectStore store;
     private final KubernetesApi api;
 
-    /** Their UIDs. They are still found after the repair, because a cache may not have them yet. */
+    /**
+     * The UIDs of the objects without labels. They are still found after the repair, because a cache may not have them
+     * yet.
+     */
     private final Set<String> unlabelled = new HashSet<>();
 
     UnlabelledObjects(ObjectStore store, KubernetesApi api) {

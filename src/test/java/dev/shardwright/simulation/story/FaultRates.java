@@ -24,7 +24,10 @@ public record FaultRates(
         return lag > 1_000;
     }
 
-    /** After how many of 1,000 health requests the node begins to lag. A cluster that is slow to answer has such nodes. */
+    /**
+     * The number of health requests in 1,000 after which the node begins to lag. A cluster that is slow to answer has
+     * such nodes.
+     */
     public int lagging() {
         return 2 * Math.max(gaps, hanging);
     }

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CatchUpTest {
     @ParameterizedTest
     @CsvSource({
-        // seconds of this round, of the previous round, of the longest allowed block; next step
+        // The columns: the seconds of this round, of the previous one and of the longest allowed block, and the next
+        // step.
         "10,,600,Block",
         "60,,600,Block",
         "61,,600,Repeat", // a second round may be shorter

@@ -47,7 +47,7 @@ class MigrationDeletionTest {
 
     @ParameterizedTest
     @CsvSource({
-        // host of the Service, last phase, cluster that the application uses
+        // The columns: the host of the Service, the last phase, and the cluster that the application uses.
         "old.example.org, DeltaRestoring, Source",
         "old.example.org, Switching, Source",
         "old.example.org, Switched, Source",

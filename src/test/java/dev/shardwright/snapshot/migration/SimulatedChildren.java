@@ -36,7 +36,7 @@ final class SimulatedChildren {
     private final MigrationWorld world;
     /** Whether some of them fail. */
     boolean failing;
-    /** Whether new Restores keep lifecycle policies, as those of earlier versions of the operator do. */
+    /** Whether new Restores keep lifecycle policies, as those of releases up to 5b8961f7 do. */
     boolean keepsPolicies;
     /** Fixed results, by kind and name of the resource. */
     final Map<String, String> results = new HashMap<>();

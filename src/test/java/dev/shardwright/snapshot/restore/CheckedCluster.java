@@ -37,11 +37,11 @@ class CheckedCluster extends FakeElasticsearch {
             addSnapshot(SNAPSHOT, "2026-05-01T11:00:00Z", SnapshotInfo.State.SUCCESS).indices;
 
     final List<String> violations = new ArrayList<>();
-    /** By name: the indices that can be closed and overwritten, and that are opened again in the end. */
+    /** The indices that can be closed and overwritten, and that are opened again in the end, by name. */
     final Map<String, Identity> replaceable = new HashMap<>();
     /** Indices that a restore of this snapshot has created. */
     final Set<Identity> made = new HashSet<>();
-    /** By name: whether the documents that were counted and read last are those of the snapshot. */
+    /** Whether the documents that were counted and read last are those of the snapshot, by the name of the index. */
     final Map<String, Boolean> matchesSnapshot = new TreeMap<>();
     /** Whether the status records the planned changes. */
     BooleanSupplier mayChange = () -> true;

@@ -65,7 +65,7 @@ class IndexRenamingTest {
                 .isEmpty();
     }
 
-    /** Otherwise, it would block the thread for years, and delay other resources. */
+    /** Without a limit, this pattern would block the thread for years, and delay other resources. */
     @Test
     @DisplayName("a regular expression that takes too long is aborted")
     void slowPattern() {

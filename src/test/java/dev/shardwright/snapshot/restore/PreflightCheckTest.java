@@ -451,7 +451,6 @@ class PreflightCheckTest {
                         && n.contains("shop (a and shop-2)"));
     }
 
-    /** U1b */
     @Test
     void renamedIndicesJoinNoAliasUnlessThatIsWanted() {
         String rename = "rename: {pattern: (.+), replacement: copy-$1}";

@@ -20,7 +20,7 @@ class RestoreProgressTest {
 
     @ParameterizedTest
     @CsvSource({
-        // state, reason, allocation, done, failed, allocation problem
+        // The columns: state, reason, allocation, done, failed, and allocation problem.
         "STARTED,,, true, false, false",
         "RELOCATING,,, true, false, false",
         "INITIALIZING,,, false, false, false",

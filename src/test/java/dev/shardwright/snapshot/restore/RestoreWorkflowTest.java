@@ -319,7 +319,7 @@ class RestoreWorkflowTest {
         assertThat(world.cluster.restores).isEqualTo(1);
     }
 
-    /** As version 0.1 wrote it in the middle of a restore. */
+    /** The record is as release e168811 wrote it in the middle of a restore. */
     @Test
     void aRecordOfAnEarlierVersionIsContinued() {
         RestoreWorld world = world();

@@ -36,7 +36,7 @@ final class Snapshots {
                 Map.of());
     }
 
-    /** The same snapshot, but it contains the global state. */
+    /** A copy of a snapshot that contains the global state. */
     static SnapshotInfo withGlobalState(SnapshotInfo info) {
         return new SnapshotInfo(
                 info.name(),

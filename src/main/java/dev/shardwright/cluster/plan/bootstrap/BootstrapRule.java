@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The rules for guarantee 1: a cluster forms exactly once. The first rule that applies decides. Only the last rule
+ * The rules that ensure that a cluster forms exactly once. The first rule that applies decides. Only the last rule
  * allows a new bootstrap, when no other rule applies.
  */
 public enum BootstrapRule {

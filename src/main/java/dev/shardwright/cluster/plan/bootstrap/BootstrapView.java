@@ -101,7 +101,7 @@ public record BootstrapView(
                 .filter(names -> !names.isEmpty());
     }
 
-    /** The first master nodes in the status. Empty before there were any, and for an adopted cluster. */
+    /** The first master nodes in the status. The result is empty before there were any, and for an adopted cluster. */
     public static List<String> firstMasters(ElasticCluster cluster) {
         return Optional.ofNullable(cluster.getStatus())
                 .map(s -> s.bootstrap())

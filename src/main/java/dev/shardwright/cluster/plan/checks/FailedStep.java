@@ -23,7 +23,7 @@ public final class FailedStep {
                 .filter(failure -> reading || failure.isOfOneOf(plan.elasticsearchSteps()));
     }
 
-    /** The same if Elasticsearch refuses the step until a user does something. */
+    /** The problem for the status if Elasticsearch refuses a step of the plan until a user does something. */
     public static Optional<Problem> problem(Observation seen, Plan plan) {
         Optional<StepFailure> failure = current(seen, plan);
         if (failure.isEmpty()

@@ -39,7 +39,9 @@ public record MasterMajority(boolean certain, String message) {
     /** An election takes seconds when the master nodes run. Large or slow nodes need minutes to start. */
     static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
-    /** Why there may be no majority. Empty if there is a master, no answer, or enough volumes are used. */
+    /**
+     * Why there may be no majority. The result is empty if there is a master, no answer, or enough volumes are used.
+     */
     public static Optional<MasterMajority> doubt(
             ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap, Instant now) {
         Optional<PollFailure> noMaster = seen.elasticsearch()

@@ -36,7 +36,7 @@ public final class SpecComparison {
 
     private SpecComparison() {}
 
-    /** The same difference on several nodes is reported once. */
+    /** A difference between the spec and what a node reports. Equal differences on several nodes are reported once. */
     record Difference(String asked, String actual, String advice) {
         private String on(List<String> nodes) {
             return asked + ", but " + actual + " on " + ShortList.of(nodes, MOST_NODES) + ". " + advice;

@@ -136,7 +136,7 @@ public final class PlanContext {
         return shards;
     }
 
-    /** See {@link ShardSizes#mostOfUnknown}. */
+    /** The result of {@link ShardSizes#mostOfUnknown} for a node, which is computed only once. */
     public Optional<Long> mostOfUnknownSizes(String node) {
         return unknownSizes.computeIfAbsent(
                 node, name -> Optional.ofNullable(details().disks().get(name))
@@ -153,7 +153,10 @@ public final class PlanContext {
         return rolesOfMembers;
     }
 
-    /** The same without the nodes that Elasticsearch no longer counts for their tiers. The facts must be known. */
+    /**
+     * The roles of each listed node, without the nodes that Elasticsearch no longer counts for their tiers. The facts
+     * must be known.
+     */
     public List<List<String>> rolesInTiers() {
         if (rolesInTiers == null) {
             rolesInTiers = tierRemoval().rolesWhileDraining(List.of());

@@ -4,24 +4,24 @@ import dev.shardwright.cluster.plan.problems.VolumeResize;
 
 /** Why a node is restarted. */
 public enum RestartReason {
-    /** Its volume claim was deleted. It gets a new volume while other nodes have its data. */
+    /** The node's volume claim was deleted. It gets a new volume while other nodes have its data. */
     VolumeDeleted(
             "VolumeDeleted: its volume claim was deleted, so its volume is deleted when its pod stops",
             "VolumeDeleted: is restarted with a new volume, because its volume claim was deleted",
             "its volume claim was deleted, and it needs a new volume"),
-    /** Its pod was created from an earlier spec. */
+    /** The node's pod was created from an earlier spec. */
     SpecChanged("runs an earlier spec", "is restarted with the changed spec", "the spec has changed"),
     /** A user ran kubectl rollout restart for its StatefulSet. */
     Requested(
             "RolloutRestart: kubectl rollout restart has requested its restart",
             "RolloutRestart: is restarted as kubectl rollout restart has requested",
             "kubectl rollout restart has requested it"),
-    /** It did not reload changed secure settings while it ran. */
+    /** The node did not reload changed secure settings while it ran. */
     SecureSettings(
             "SecureSettings: it could not reload the changed secure settings",
             "SecureSettings: is restarted with the changed secure settings",
             "it could not reload the changed secure settings"),
-    /** Its volume was enlarged, and the file system can grow only when it is mounted again. */
+    /** The node's volume was enlarged, and the file system can grow only when it is mounted again. */
     VolumeResize(
             "VolumeResize: its volume has grown, but its file system grows only when it is mounted again",
             "VolumeResize: is restarted so that its file system grows",

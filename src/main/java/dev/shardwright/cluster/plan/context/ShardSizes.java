@@ -11,7 +11,7 @@ public final class ShardSizes {
 
     /**
      * The most that the copies of unknown size on a node can have together: its used disk space without the copies of
-     * known size. Empty if the disk does not tell, or if such a copy is still growing.
+     * known size. The result is empty if the disk does not tell, or if such a copy is still growing.
      *
      * @param copies all copies on the node
      */

@@ -78,7 +78,10 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
                 .toList();
     }
 
-    /** Only the deletion of pods, for a reconcile that does not apply the spec. A result that is not stored is found again. */
+    /**
+     * Keeps only the deletion of pods, for a reconcile that does not apply the spec. A result that is not stored is
+     * found again.
+     */
     public Trials withoutSteps() {
         return new Trials(List.of(), obsolete);
     }

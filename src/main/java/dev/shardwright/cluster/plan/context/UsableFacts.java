@@ -24,7 +24,9 @@ public final class UsableFacts {
     /** Older facts are not used for a decision that could lose data or the majority of the voting configuration. */
     static final Duration FRESH = Duration.ofSeconds(20);
 
-    /** The same for clusters that are so large that they cannot be read as often. */
+    /**
+     * The age up to which facts are used in a cluster that is so large that it cannot be read within {@link #FRESH}.
+     */
     private static final Duration LONGEST = BootstrapView.FRESH;
 
     private UsableFacts() {}

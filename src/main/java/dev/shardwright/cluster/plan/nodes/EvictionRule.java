@@ -19,13 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Rules for guarantee 5: which pods Kubernetes may evict. */
+/** Decides which pods Kubernetes may evict, so that evictions never stop all copies of a shard at once. */
 public final class EvictionRule {
     private EvictionRule() {}
 
     /**
-     * Whether one pod of each group may be evicted: the cluster is known to be healthy, and the operator is not about to
-     * stop a node itself. Empty if Elasticsearch was not asked yet, or has not answered for a short time.
+     * Whether one pod of each group may be evicted: the cluster is known to be healthy, and the operator is not about
+     * to stop a node itself. The result is empty if Elasticsearch was not asked yet, or has not answered for a short
+     * time.
      *
      * @param plans the plans that are carried out now
      */

@@ -69,7 +69,7 @@ public final class NodeInventory {
     }
 
     /**
-     * All nodes.
+     * All nodes that exist or should exist.
      *
      * @param revisions the revision that the spec requires, by pool
      */

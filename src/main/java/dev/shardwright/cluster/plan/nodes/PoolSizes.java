@@ -38,7 +38,7 @@ public final class PoolSizes {
     }
 
     /**
-     * The sizes.
+     * The size that each pool may have now.
      *
      * @param removable names of the nodes that may be removed now
      */

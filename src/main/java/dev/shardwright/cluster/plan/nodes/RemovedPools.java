@@ -12,13 +12,17 @@ import dev.shardwright.cluster.resources.StoredInputs;
 import java.util.Optional;
 
 /**
- * Guarantee 6 for pools that have left the spec. Their pod template normally stays as it is. But a node that cannot start
- * may have the only copy of a shard or of the cluster state, so its pool gets the fields that the spec has for all pools.
+ * Repairs pools that have left the spec, because it must always be possible to correct a broken spec. Their pod
+ * template normally stays as it is. But a node that cannot start may have the only copy of a shard or of the cluster
+ * state, so its pool gets the fields that the spec has for all pools.
  */
 final class RemovedPools {
     private RemovedPools() {}
 
-    /** The pool as the spec had it last, if it needs a new pod template. Empty if its fields were not stored. */
+    /**
+     * The pool as the spec had it last, if it needs a new pod template. The result is empty if its fields were not
+     * stored.
+     */
     static Optional<NodePool> toRepair(String pool, int size, PlanContext s) {
         if (s.takesOver() || s.nodes().stream().noneMatch(node -> node.pool().equals(pool) && cannotStart(node, s))) {
             return Optional.empty();

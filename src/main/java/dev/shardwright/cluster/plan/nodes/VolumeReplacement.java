@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param refusal why only a user can continue; empty if the replacement goes on by itself
  */
 public record VolumeReplacement(NodeView node, Phase phase, String message, Optional<ConditionReason> refusal) {
-    /** What happens now. */
+    /** The steps of the replacement of a volume. */
     public enum Phase {
         /** Nothing: the host may still come back. */
         DELAY,

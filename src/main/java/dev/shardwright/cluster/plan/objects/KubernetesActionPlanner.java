@@ -181,7 +181,7 @@ public final class KubernetesActionPlanner {
                 .toList();
     }
 
-    /** Pods of earlier operator versions mount their files from a ConfigMap with the name of the revision. */
+    /** Pods of release e168811 mount their files from a ConfigMap with the name of the revision. */
     private static boolean isRevision(ConfigMap map) {
         return Boolean.TRUE.equals(map.getImmutable())
                 && map.getMetadata().getLabels().containsKey(Labels.POOL);

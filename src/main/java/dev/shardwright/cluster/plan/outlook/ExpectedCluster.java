@@ -233,7 +233,10 @@ final class ExpectedCluster {
         }
     }
 
-    /** Those in the spec, and for each attribute of allocation awareness the value that the fewest other nodes have. */
+    /**
+     * The attributes of a node: those in the spec, and for each attribute of allocation awareness the value that the
+     * fewest other nodes have.
+     */
     private Map<String, String> attributes(NodeView node, NodePool pool) {
         Map<String, String> attributes = new HashMap<>(Map.of(Awareness.HOST, node.name()));
         node.member().ifPresent(member -> attributes.putAll(member.attributes()));
@@ -255,7 +258,7 @@ final class ExpectedCluster {
         return attributes;
     }
 
-    /** Null if no data node has the attribute. */
+    /** The value of an attribute that the fewest staying data nodes have; null if no data node has the attribute. */
     private String rarestValue(String attribute) {
         Map<String, Integer> staying = new TreeMap<>();
         for (NodeView node : nodes.values()) {

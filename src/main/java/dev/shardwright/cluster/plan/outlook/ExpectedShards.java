@@ -49,7 +49,7 @@ final class ExpectedShards {
                 first.took());
     }
 
-    /** For a node that has reported no disk. */
+    /** Adds an empty disk of this size for a node that has reported none. */
     void addDisk(String node, long bytes) {
         disks.putIfAbsent(node, new NodeDisk(node, bytes, bytes));
     }

@@ -129,7 +129,9 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
         return Optional.empty();
     }
 
-    /** The other rules make a node wait for its turn, or for a step of the operator. Or they concern the whole cluster. */
+    /**
+     * The other rules make a node wait for its turn, or for a step of the operator, or they concern the whole cluster.
+     */
     private static Optional<String> lastingBlocker(NodeRule rule, NodeView node, PlanContext s, PlannedChanges none) {
         // The rule does not stop a drain that has begun, but the drain does not end either.
         if (rule == NodeRule.NoRoomForShards

@@ -30,7 +30,7 @@ public final class StuckPods {
      * crashes repeatedly, or it runs outside of the cluster.
      *
      * @param members the nodes that Elasticsearch lists; empty if it did not answer
-     * @param membersNow the same, if the answer is current
+     * @param membersNow the nodes that Elasticsearch lists; empty unless its answer is current
      */
     public static boolean check(Pod pod, Optional<Set<String>> members, Optional<Set<String>> membersNow, Instant now) {
         NodeCondition.State state = NodeCondition.of(pod).state();

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Guarantee 6 for pods that start, but cannot hold some shards: a file or a plugin is missing, or an attribute no longer
- * fits a filter. Waiting does not assign these copies, so such a node restarts for a changed spec without waiting for
- * them, and before the other nodes. All rules for the copies that are started still apply.
+ * Lets a corrected spec reach pods that start, but cannot hold some shards: a file or a plugin is missing, or an
+ * attribute no longer fits a filter. Waiting does not assign these copies, so such a node restarts for a changed spec
+ * without waiting for them, and before the other nodes. All rules for the copies that are started still apply.
  */
 public final class DamageRule {
     private DamageRule() {}
 
     /**
-     * Whether a missing copy has failed on this node or has not come back to it, and the node has an earlier spec. Not if
-     * another copy is missing only from nodes that have the current spec: that spec may be harmful too.
+     * Whether a missing copy has failed on this node or has not come back to it, and the node has an earlier spec. It
+     * is false if another copy is missing only from nodes that have the current spec: that spec may be harmful too.
      */
     static boolean isRepairedByRestart(NodeView node, PlanContext s) {
         return node.restartsForSpec()
@@ -64,7 +64,7 @@ public final class DamageRule {
                 .anyMatch(copy -> copy.primary() && copy.hasFailedOn(node.name()));
     }
 
-    /** For a change that has stopped at a node with the new spec: what has happened there, and the way out. */
+    /** Describes a change that has stopped at a node with the new spec: what has happened there, and the way out. */
     static Optional<String> describeFailureWithCurrentSpec(PlanContext s) {
         for (NodeView node : s.nodes()) {
             List<ShardCopy> failed = s.shards().missingFrom(node.name()).stream()

@@ -81,7 +81,10 @@ final class HealthRule {
                 : Optional.empty();
     }
 
-    /** Guarantee 6: no node is in the tier of the shard, and the spec gives that role to nodes, which must restart for it. */
+    /**
+     * Whether no node is in the tier of the shard, and the spec gives that role to nodes. They must restart for it, or
+     * the spec could not be corrected.
+     */
     private static boolean getsItsTierByRestart(ShardCopy primary, PlanContext s) {
         return missingTiers(primary, s).stream().anyMatch(tier -> s.wanted(tier) > 0);
     }

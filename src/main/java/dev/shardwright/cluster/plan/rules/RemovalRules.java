@@ -143,7 +143,7 @@ public final class RemovalRules {
         return "waits for " + other.name() + ", which is removed first";
     }
 
-    /** For example: logs[0], logs[1] and 3 more. */
+    /** Names shards for a message, for example: logs[0], logs[1] and 3 more. */
     public static String describe(List<ShardCopy> shards) {
         return ShortList.of(
                 shards.stream().map(c -> c.index() + "[" + c.shard() + "]").toList(), MOST);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rules for guarantee 5: a running node is restarted only when the cluster can work without it. */
+/** The rules for rolling restarts: a running node is restarted only when the cluster can work without it. */
 public final class RestartRules {
     /** Roles that {@link #lastNodeOfRole} does not protect: they have other rules, or need none. */
     private static final Set<String> NOT_TIERS =
@@ -77,7 +77,10 @@ public final class RestartRules {
                         .isEmpty());
     }
 
-    /** Such a node runs the version that the master nodes will get, even if the image has another one than the spec. */
+    /**
+     * Whether a node is up to date with spec.image, which all pools use. Such a node runs the version that the master
+     * nodes will get, even if the image has another one than the spec.
+     */
     private static boolean hasFinalImage(NodeView node, PlanContext s) {
         ElasticClusterSpec spec = s.cluster().getSpec();
         return node.is(Intent.Keep)
@@ -179,7 +182,10 @@ public final class RestartRules {
                 + ", or set update.ignoreRules: [OnlyCopyOfShard] to accept that it is unavailable during the restart");
     }
 
-    /** Not if no other node could hold one, and not if another node can load the shard from a snapshot repository. */
+    /**
+     * Whether a shard needs a copy on another node before a restart. It needs none if no other node could hold one, or
+     * if another node can load the shard from a snapshot repository.
+     */
     private static boolean needsAnotherCopy(ShardCopy copy, NodeView node, PlanContext s) {
         IndexInfo index = s.details().indices().get(copy.index());
         return index == null || (!DataTiers.isInRepository(index) && DataTiers.hasOtherNodeFor(index, node, s));

@@ -86,7 +86,7 @@ public final class TrialPlanner {
         return new Trials(List.copyOf(trials), List.copyOf(obsolete));
     }
 
-    /** For a cluster that has no trials now. */
+    /** The result for a cluster that has no trials now. */
     public static Trials none(Observation seen) {
         return new Trials(List.of(), seen.trialPods());
     }

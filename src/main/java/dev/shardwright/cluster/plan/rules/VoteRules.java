@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Rules for guarantee 2: a majority of the voting configuration stays available. */
+/** The rules that keep a majority of the voting configuration available. */
 public final class VoteRules {
     /** With fewer nodes in the voting configuration, there is no majority without one of them. */
     private static final int MIN_FAULT_TOLERANT_VOTERS = 3;

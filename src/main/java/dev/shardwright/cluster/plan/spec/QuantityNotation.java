@@ -27,8 +27,8 @@ public final class QuantityNotation {
     private QuantityNotation() {}
 
     /**
-     * The cluster with normalized quantities; {@code asked} does not change. A pool with a revision of an earlier operator
-     * version, which did not normalize them, keeps its notation, because its nodes must not restart.
+     * The cluster with normalized quantities; {@code asked} does not change. A pool with a revision of release e168811,
+     * which did not normalize them, keeps its notation, because its nodes must not restart.
      */
     public static ElasticCluster normalize(ElasticCluster asked, Observation seen) {
         return asked.withSpec(asked.getSpec()

@@ -335,8 +335,8 @@ public enum SpecRule {
     }
 
     /**
-     * Earlier operator versions accepted more fields. If a cluster has formed with them, it is not changed until the
-     * pool changes, because that restarts its nodes anyway.
+     * Earlier releases, such as e168811, accepted more fields. If a cluster has formed with them, it is not changed
+     * until the pool changes, because that restarts its nodes anyway.
      */
     private static boolean wasAccepted(
             NodePool pool, ElasticCluster cluster, Observation seen, Map<String, String> revisions) {

@@ -51,7 +51,7 @@ final class UpgradeCheck {
     }
 
     /**
-     * What was found.
+     * What the check of an upgrade has found.
      *
      * @param obstacles what prevents the upgrade; empty if nothing does
      * @param notes what a user should know, and does not prevent it

@@ -59,7 +59,10 @@ public final class DrainPlanner {
         return steps;
     }
 
-    /** Such a node is still a member during its stop delay. A shard that starts on it then would be lost. */
+    /**
+     * Whether a node stops, and its data is lost with it. Such a node is still a member during its stop delay. A shard
+     * that starts on it then would be lost.
+     */
     private static boolean leavesWithItsData(NodeView node, PlanContext s) {
         return RemovalRules.stops(node, s) && (node.is(Remove) || node.losesVolume());
     }

@@ -32,7 +32,7 @@ public record MoveRegistration(String node, Instant until) {
     private static final String PREFIX = ShutdownRegistrations.RESTART + " or move of pod ";
     private static final Pattern REASON = Pattern.compile(Pattern.quote(PREFIX) + "(\\S+) until (\\S+)");
 
-    /** Empty for the reason of another registration. */
+    /** Reads a registration from its reason; empty if it is the reason of another kind of registration. */
     public static Optional<MoveRegistration> parse(String reason) {
         Matcher parts = REASON.matcher(reason);
         return parts.matches()

@@ -84,7 +84,7 @@ public final class ShutdownPlanner {
 
     /**
      * Whether the next polls must read the registrations: the operator has one or adds one, one may be the reason why a
-     * pod is not ready, or a block that hid them has ended. Empty if the facts do not show it.
+     * pod is not ready, or a block that hid them has ended. The result is empty if the facts do not show it.
      */
     public static Optional<Boolean> mustBeRead(PlanContext s, List<NodePlan> plans) {
         if (s.nodes().stream()

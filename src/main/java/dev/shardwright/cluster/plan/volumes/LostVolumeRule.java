@@ -159,7 +159,10 @@ public final class LostVolumeRule {
                 .map(other -> "waits for " + other.name() + ": one node at a time gets a new volume");
     }
 
-    /** Not a node that update.maxSurge holds back. */
+    /**
+     * Whether the StatefulSet includes the node, and so creates its pod. It does not while update.maxSurge holds it
+     * back.
+     */
     private static boolean hasPodSoon(NodeView node, PlanContext s) {
         return s.seen()
                 .statefulSet(node.pool())

@@ -30,7 +30,7 @@ public final class VolumeAttributes {
         this.volumes = volumes;
     }
 
-    /** For the volumes of these nodes. A kept volume gets the class when a node uses it again. */
+    /** Compares the classes of the volumes of these nodes. A kept volume gets the class when a node uses it again. */
     public static VolumeAttributes of(ElasticCluster cluster, List<NodePlan> nodes) {
         return new VolumeAttributes(cluster.getSpec().nodePools().stream()
                 .flatMap(pool -> VolumeSizes.claims(pool, nodes)

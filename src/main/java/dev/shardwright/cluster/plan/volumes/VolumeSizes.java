@@ -28,7 +28,7 @@ public final class VolumeSizes {
      * @param error why it does not grow, if that is known
      */
     public record Growth(String claim, String capacity, String wanted, Optional<ResizeError> error) {
-        /** For messages. */
+        /** Describes the volume for a message. */
         public String text() {
             return claim + " has " + capacity + " of " + wanted
                     + error.map(e -> " (" + e.message() + ")").orElse("");
@@ -77,7 +77,7 @@ public final class VolumeSizes {
         return !pool.scalesItself() || pool.autoscaling().maxStorage() == null;
     }
 
-    /** As much of the size in an earlier spec as the volume has. */
+    /** How much of the size that an earlier spec requested the volume has reached. */
     private static Optional<String> reached(PersistentVolumeClaim claim, NodePool pool, Observation seen) {
         String asked = Labels.annotation(claim, VolumeResize.REQUESTED_SIZE)
                 .or(() -> seen.statefulSet(pool.name())

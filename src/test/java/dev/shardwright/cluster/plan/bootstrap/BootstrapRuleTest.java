@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 1, rule by rule. */
+/** Tests that a cluster forms only once, rule by rule. */
 class BootstrapRuleTest {
     private static final PrepareReport EMPTY = new PrepareReport(true, Offer.NONE);
     private static final PrepareReport FULL = new PrepareReport(false, Offer.NONE);

@@ -82,7 +82,7 @@ class PoolSizesTest {
         assertThat(noRoom.sizes()).containsEntry("data", 3);
     }
 
-    /** The same case, when Elasticsearch has not answered since the operator started. */
+    /** A StatefulSet was deleted during a scale-down, and Elasticsearch has not answered since the operator started. */
     @Test
     void newStatefulSetIncludesEveryOrphanedPod() {
         Scene scene = Scene.running(MASTERS, "data 4 data")

@@ -266,7 +266,7 @@ class KubernetesActionPlannerTest {
         return revision(of, "data").asRecord(of, "data");
     }
 
-    /** The files of a revision as earlier operators kept them. */
+    /** The files of a revision as release e168811 kept them. */
     private static ConfigMap files(ElasticCluster of) {
         return new ConfigMapBuilder()
                 .withMetadata(Ownership.metadata(of, record(of).getMetadata().getName())

@@ -246,7 +246,7 @@ class EveryRuleHoldsTest {
                 .blockedBy();
     }
 
-    /** For steps that follow each other: the rule that blocks the node when the given rule is disabled. */
+    /** The rule that blocks the node when the given rule is disabled, for steps that follow each other. */
     private static Optional<NodeRule> nextRule(NodeRule rule) {
         return switch (rule) {
             case VolumeNotMoved -> Optional.of(NodeRule.MaxSurgeReached);

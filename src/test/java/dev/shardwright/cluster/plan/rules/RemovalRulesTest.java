@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 3: a data node is removed only when it holds no shard. Also tests the order of removals. */
+/** A data node is removed only when it holds no shard. Also tests the order of removals. */
 class RemovalRulesTest {
     private static final String MASTERS = "master 3 master";
 

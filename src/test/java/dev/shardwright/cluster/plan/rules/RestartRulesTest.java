@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 5: nodes restart one at a time, data nodes before masters, and never with the only copy of a shard. */
+/** Nodes restart one at a time, data nodes before masters, and never with the only copy of a shard. */
 class RestartRulesTest {
     private static final String MASTERS = "master 3 master";
     private static final String REASON = "shardwright: rolling restart";

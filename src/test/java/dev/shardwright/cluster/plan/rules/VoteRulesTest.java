@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Guarantee 2: masters leave one at a time, after a voting exclusion. Exclusions of other clients are kept. */
+/** Masters leave one at a time, after a voting exclusion. Exclusions of other clients are kept. */
 class VoteRulesTest {
     private static final String DATA = "data 2 data";
 
