@@ -306,6 +306,10 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.cel..", "com.google..");
 
     @ArchTest
+    static final ArchRule logsAreWrittenWithSlf4j =
+            noClasses().should().dependOnClassesThat().resideInAPackage("org.jboss.logging..");
+
+    @ArchTest
     static final ArchRule packagesHaveNoCycles =
             slices().matching("dev.shardwright.(**)").should().beFreeOfCycles();
 
