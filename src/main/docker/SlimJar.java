@@ -59,7 +59,9 @@ final class SlimJar {
     public static void main(String[] arguments) throws IOException {
         try (FileSystem jar = FileSystems.newFileSystem(Path.of(arguments[0]));
                 Stream<Path> files = Files.walk(jar.getPath("/"))) {
-            new SlimJar().run(files.filter(file -> file.toString().endsWith(".class")).toList());
+            new SlimJar()
+                    .run(files.filter(file -> file.toString().endsWith(".class"))
+                            .toList());
         }
     }
 

@@ -57,7 +57,10 @@ final class ComparedCluster implements AutoCloseable {
         timeline.begin(began);
         applied = namespace.apply(manifest);
         try {
-            FastWaiting.until("new pods", () -> all(pod -> !old.contains(Pods.uid(pod)) && pod.getStatus().getPodIP() != null));
+            FastWaiting.until(
+                    "new pods",
+                    () -> all(pod ->
+                            !old.contains(Pods.uid(pod)) && pod.getStatus().getPodIP() != null));
             awaitGreen(began);
             double seconds = FastWaiting.seconds(began, Instant.now());
             FastWaiting.until("ready pods", () -> all(Readiness::isPodReady));
@@ -160,7 +163,8 @@ final class ComparedCluster implements AutoCloseable {
     public void close() {
         KubernetesClient client = namespace.client();
         try (pods) {
-            // The pods come first: once a stop hook has begun with the usual grace period, a shorter one does not end it.
+            // The pods come first: once a stop hook has begun with the usual grace period, a shorter one does not end
+            // it.
             deletePods();
             applied.forEach(resource -> client.resource(resource).delete());
             Waiting.until("the end of " + name, TIMEOUT, () -> "", () -> {
@@ -172,6 +176,12 @@ final class ComparedCluster implements AutoCloseable {
 
     /** Returns how many pods there were. */
     private int deletePods() {
-        return namespace.client().pods().inNamespace(namespace.name()).withGracePeriod(1).delete().size();
+        return namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withGracePeriod(1)
+                .delete()
+                .size();
     }
 }

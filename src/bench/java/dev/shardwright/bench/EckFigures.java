@@ -46,7 +46,12 @@ final class EckFigures {
 
     private void creation() {
         compare("green", "`apply` to green", "s", run -> run.turn().green(), Optional.of(Goal.atMost(0.8)));
-        compare("writes", "writes for a new cluster", "", run -> run.writesIn(run.turn().creation()), Optional.empty());
+        compare(
+                "writes",
+                "writes for a new cluster",
+                "",
+                run -> run.writesIn(run.turn().creation()),
+                Optional.empty());
     }
 
     private void restarts() {
@@ -56,9 +61,14 @@ final class EckFigures {
                 "s",
                 run -> run.turn().withDefaults().seconds(),
                 Optional.of(Goal.atMost(0.45)));
-        long trials = ours.stream().filter(run -> run.turn().withDefaults().hadTrial()).count();
-        lines.add(Line.of("trials", "restarts that began with a trial pod", (double) trials, "", Goal.exactly(ours.size())));
-        lines.add(median("first-stop", "until the first node stops, median", "s", ours, run -> run.turn().withDefaults().firstStop()));
+        long trials = ours.stream()
+                .filter(run -> run.turn().withDefaults().hadTrial())
+                .count();
+        lines.add(Line.of(
+                "trials", "restarts that began with a trial pod", (double) trials, "", Goal.exactly(ours.size())));
+        lines.add(median("first-stop", "until the first node stops, median", "s", ours, run -> run.turn()
+                .withDefaults()
+                .firstStop()));
         failures("defaults-failed", Turn::withDefaults, Optional.of(Goal.exactly(0)));
         compare(
                 "no-delay",
@@ -73,7 +83,8 @@ final class EckFigures {
         String minutes = Figure.text(BenchSetting.GREEN_IDLE.number() / 60.0) + " idle minutes";
         compare("idle-cpu", "CPU in " + minutes, "s", run -> run.idle().cpu(), Optional.of(Goal.atMost(1)));
         compare("memory", "resident memory after them", "MB", run -> run.idle().memory(), Optional.of(Goal.atMost(2)));
-        int writes = ours.stream().mapToInt(run -> run.writesIn(run.idle().period())).sum();
+        int writes =
+                ours.stream().mapToInt(run -> run.writesIn(run.idle().period())).sum();
         lines.add(Line.of("idle-writes", "writes in all idle periods", writes, "", Goal.exactly(0)));
     }
 

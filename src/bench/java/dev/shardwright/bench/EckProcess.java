@@ -30,7 +30,13 @@ final class EckProcess implements AutoCloseable {
 
     /** Returns when it is the leader. Its lease is in the namespace {@code own}. */
     static EckProcess start(EckProgram eck, TestNamespace own, TestNamespace managed) {
-        if (own.client().apiextensions().v1().customResourceDefinitions().withName(CRD).get() != null) {
+        if (own.client()
+                        .apiextensions()
+                        .v1()
+                        .customResourceDefinitions()
+                        .withName(CRD)
+                        .get()
+                != null) {
             throw new IllegalStateException("The CRD " + CRD + " exists, and the benchmark would delete it with its"
                     + " resources. Delete ECK's CRDs, or run without BENCH_KEEP.");
         }
@@ -92,7 +98,12 @@ final class EckProcess implements AutoCloseable {
                 Duration.ofMinutes(2),
                 () -> "see " + LOG,
                 () -> !process.isAlive()
-                        || own.client().leases().inNamespace(own.name()).withName(LEASE).get() != null);
+                        || own.client()
+                                        .leases()
+                                        .inNamespace(own.name())
+                                        .withName(LEASE)
+                                        .get()
+                                != null);
         if (!process.isAlive()) {
             throw new IllegalStateException("ECK has ended with exit code " + process.exitValue() + ". See " + LOG);
         }

@@ -28,8 +28,8 @@ record EckProgram(Path program, Path crds) {
         }
         Path program = Path.of(named).toAbsolutePath();
         if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
-            throw new IllegalArgumentException(
-                    "%s: %s is not an executable file. Name ECK's program elastic-operator.".formatted(PROGRAM, program));
+            throw new IllegalArgumentException("%s: %s is not an executable file. Name ECK's program elastic-operator."
+                    .formatted(PROGRAM, program));
         }
         String namedCrds = environment.getOrDefault(CRDS, "");
         Path crds = namedCrds.isBlank() ? program.resolveSibling("crds.yaml") : Path.of(namedCrds);
@@ -46,7 +46,8 @@ record EckProgram(Path program, Path crds) {
             Process process = new ProcessBuilder(program.toString(), "--version")
                     .redirectErrorStream(true)
                     .start();
-            Matcher version = VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            Matcher version =
+                    VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             if (!version.find()) {
                 throw new IllegalArgumentException(
                         "%s: %s --version prints no version of ECK. Name ECK's program elastic-operator."

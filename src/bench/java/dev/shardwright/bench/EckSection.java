@@ -54,7 +54,8 @@ final class EckSection implements Section {
 
     @Override
     public String programs() {
-        return "Elasticsearch %s, ECK %s".formatted(version, program().orElseThrow().version());
+        return "Elasticsearch %s, ECK %s"
+                .formatted(version, program().orElseThrow().version());
     }
 
     private static Optional<EckProgram> program() {
@@ -93,9 +94,13 @@ final class EckSection implements Section {
                     Instant began = Instant.now();
                     Half first = half(ours, eck);
                     Half second = half(eck, ours);
-                    Requests ourWrites = installation.requests(began, Instant.now()).in(ofOurs.name()).writes();
+                    Requests ourWrites = installation
+                            .requests(began, Instant.now())
+                            .in(ofOurs.name())
+                            .writes();
                     ourRuns.add(new Run(first.turn(), second.otherIdle(), ourWrites));
-                    eckRuns.add(new Run(second.turn(), first.otherIdle(), eckWrites(installation, ofEck, second.turn())));
+                    eckRuns.add(
+                            new Run(second.turn(), first.otherIdle(), eckWrites(installation, ofEck, second.turn())));
                 }
             }
         }

@@ -3,7 +3,6 @@ package dev.shardwright.bench;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Resources;

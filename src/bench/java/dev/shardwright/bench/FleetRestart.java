@@ -93,7 +93,11 @@ final class FleetRestart {
         Requests writes = needless(installation.requests(started, Instant.now()));
         List<String> lapses = fleet.status().takeLapses();
         return List.of(
-                Line.of("restart-leads", "new pod of the operator: until it leads", FastWaiting.seconds(started, leads), "s"),
+                Line.of(
+                        "restart-leads",
+                        "new pod of the operator: until it leads",
+                        FastWaiting.seconds(started, leads),
+                        "s"),
                 Line.of("restart-all", "from then until it has reconciled and polled all clusters", all, "s"),
                 change("restart-change", "a change made when it leads is in the status", changedAtOnce, leads, all),
                 change("restart-earlier-change", "a change made while no operator ran", changedBefore, leads, all),
@@ -129,7 +133,8 @@ final class FleetRestart {
 
     private Instant awaitLeader() {
         String pod = FastWaiting.when(
-                "a new pod", () -> installation.operator().pods().stream().findFirst().map(Pods::name));
+                "a new pod",
+                () -> installation.operator().pods().stream().findFirst().map(Pods::name));
         FastWaiting.until("a leader", () -> client.leases()
                 .inNamespace(Operator.NAMESPACE)
                 .withName("shardwright-operator")

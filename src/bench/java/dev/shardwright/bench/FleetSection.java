@@ -82,7 +82,12 @@ final class FleetSection implements Section {
         Requests reads = made.reads();
         Requests writes = made.writes();
 
-        add(Line.of("polled", "clusters that are polled while idle", (double) polls.clusters(), "", Goal.exactly(clusters))
+        add(Line.of(
+                        "polled",
+                        "clusters that are polled while idle",
+                        (double) polls.clusters(),
+                        "",
+                        Goal.exactly(clusters))
                 .detail(Figure.text(polls.total() / minutes / clusters) + " polls a minute for each"));
         add(Line.of("idle-cpu", "CPU in an idle minute", cpu / minutes, "s"));
         add(Line.of(

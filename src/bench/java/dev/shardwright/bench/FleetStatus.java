@@ -112,7 +112,8 @@ final class FleetStatus implements AutoCloseable {
     private static String summary(CustomResource<?, ? extends HasConditions> resource) {
         return Names.withKind(resource) + " "
                 + Conditions.in(resource).stream()
-                        .filter(c -> c.getType().equals("Ready") != c.getStatus().equals("True"))
+                        .filter(c ->
+                                c.getType().equals("Ready") != c.getStatus().equals("True"))
                         .map(c -> c.getType() + "=" + c.getStatus() + " " + c.getReason() + ": " + c.getMessage())
                         .toList();
     }

@@ -15,9 +15,13 @@ record Headline(String section, String line, String what) {
     private static final Headline FLEET_MEMORY = new Headline(
             "fleet-1000", "memory", "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator");
     private static final Headline ZONES = new Headline(
-            "zones", "ratio", "restart of 12 simulated data nodes zone by zone: time against one node at a time, ratio");
+            "zones",
+            "ratio",
+            "restart of 12 simulated data nodes zone by zone: time against one node at a time, ratio");
     private static final Headline SHARDS = new Headline(
-            "shards", "restart-cpu", "restart of 23 simulated nodes with 50,000 shard copies: CPU time of the operator");
+            "shards",
+            "restart-cpu",
+            "restart of 23 simulated nodes with 50,000 shard copies: CPU time of the operator");
 
     static final List<Headline> OF_README = List.of(
             new Headline(ECK, "green-ratio", "three nodes from `kubectl apply` to green: time against ECK, ratio"),
@@ -42,10 +46,14 @@ record Headline(String section, String line, String what) {
 
     static final List<Headline> OF_MANUAL = List.of(
             new Headline(ECK, "first-stop", "a changed pod template: time until the first node stops, with the trial"),
-            new Headline("fleet-100", "memory", "100 green clusters, pods and Elasticsearch simulated: memory of the operator"),
+            new Headline(
+                    "fleet-100",
+                    "memory",
+                    "100 green clusters, pods and Elasticsearch simulated: memory of the operator"),
             FLEET_MEMORY,
             new Headline("fleet-100", "idle-cpu", "100 simulated clusters: CPU time of the operator in an idle minute"),
-            new Headline("fleet-1000", "idle-cpu", "1,000 simulated clusters: CPU time of the operator in an idle minute"),
+            new Headline(
+                    "fleet-1000", "idle-cpu", "1,000 simulated clusters: CPU time of the operator in an idle minute"),
             new Headline(
                     "fleet-1000",
                     "restart-change",

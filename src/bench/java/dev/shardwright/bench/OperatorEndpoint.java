@@ -16,7 +16,6 @@ record OperatorEndpoint(String host, int port) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
-
     /** The endpoint of a pod. This host can reach the pod addresses. */
     static OperatorEndpoint of(String address) {
         return new OperatorEndpoint(address, PORT);

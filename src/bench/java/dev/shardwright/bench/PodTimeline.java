@@ -52,7 +52,8 @@ final class PodTimeline implements ResourceEventHandler<Pod> {
 
     @Override
     public void onUpdate(Pod before, Pod after) {
-        addIfBegun(before, after, Step.Running, pod -> "Running".equals(pod.getStatus().getPhase()));
+        addIfBegun(before, after, Step.Running, pod -> "Running"
+                .equals(pod.getStatus().getPhase()));
         addIfBegun(before, after, Step.Ready, Readiness::isPodReady);
         addIfBegun(before, after, Step.Stopping, Pod::isMarkedForDeletion);
     }

@@ -16,12 +16,11 @@ import java.util.List;
 record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     static ServerCertificate of(Secret secret) {
         try {
-            List<X509Certificate> chain =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(bytes(secret, "tls.crt")))
-                            .stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
+            List<X509Certificate> chain = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(bytes(secret, "tls.crt")))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
             return new ServerCertificate(chain, key(secret));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);

@@ -91,13 +91,9 @@ final class ShardsSection implements Section {
                 "backups",
                 "clusterRef: {name: " + cluster.name() + "}\nfs: {location: /snapshots}\n");
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", TIMEOUT);
-        timed(
-                operator,
-                "snapshot",
-                "snapshot, each index counted before and after",
-                () -> resources
-                        .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
-                        .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
+        timed(operator, "snapshot", "snapshot, each index counted before and after", () -> resources
+                .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
+                .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));
         assertThat(resources.get(Snapshot.class, "all").getStatus().documents())
                 .isEqualTo((long) indices * LargeCluster.DOCUMENTS_PER_INDEX);
     }

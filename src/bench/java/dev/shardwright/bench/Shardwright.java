@@ -19,11 +19,14 @@ record Shardwright(Installation installation, TestNamespace namespace, String ve
 
     @Override
     public String manifest(String cluster, Stage stage) {
-        ClusterManifest withoutDelay = ClusterManifest.load("mixed").named(cluster).withVersion(version);
+        ClusterManifest withoutDelay =
+                ClusterManifest.load("mixed").named(cluster).withVersion(version);
         return switch (stage) {
-            case Created -> withoutDelay.with(copy -> copy.spec().remove("update")).yaml();
+            case Created ->
+                withoutDelay.with(copy -> copy.spec().remove("update")).yaml();
             case WithoutStopDelay -> withoutDelay.yaml();
-            case Restarted -> withoutDelay.put("/update/restartTrigger", "again").yaml();
+            case Restarted ->
+                withoutDelay.put("/update/restartTrigger", "again").yaml();
         };
     }
 

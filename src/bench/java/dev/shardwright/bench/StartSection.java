@@ -41,7 +41,11 @@ final class StartSection implements Section {
                     Line.of("ready", "process start to ready, median", ready(starts), "s")
                             .detail("runs: " + starts),
                     Line.of("first-reconcile", "process start to first reconcile, median", reconciled(starts), "s"),
-                    Line.of("handover", "leader's pod deleted: until another leads, median", Figures.median(handovers), "s")
+                    Line.of(
+                                    "handover",
+                                    "leader's pod deleted: until another leads, median",
+                                    Figures.median(handovers),
+                                    "s")
                             .detail("runs: " + handovers),
                     Line.of("handover-longest", "the longest", Collections.max(handovers), "s"));
         }

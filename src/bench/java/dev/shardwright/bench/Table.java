@@ -38,7 +38,9 @@ final class Table {
         String fullRun = report.fullRun() == null
                 ? ""
                 : "\nThe last run of all default sections took %s, on %s.\n"
-                        .formatted(minutes(report.fullRun().seconds()), report.fullRun().date());
+                        .formatted(
+                                minutes(report.fullRun().seconds()),
+                                report.fullRun().date());
         return "| what | figure | goal |\n|---|---|---|\n"
                 + report.parts().stream().map(Table::rows).collect(Collectors.joining())
                 + "\n"
@@ -53,7 +55,8 @@ final class Table {
     private static String headlines(Report report, List<Headline> headlines) {
         StringBuilder table = new StringBuilder("| what | figure |\n|---|---|\n");
         for (Headline headline : headlines) {
-            headline.in(report).ifPresent(line -> table.append("| %s | %s |\n".formatted(headline.what(), line.shown())));
+            headline.in(report)
+                    .ifPresent(line -> table.append("| %s | %s |\n".formatted(headline.what(), line.shown())));
         }
         return table.toString();
     }
@@ -86,7 +89,8 @@ final class Table {
 
     private static String row(Line line) {
         String missed = Boolean.FALSE.equals(line.met()) ? " **not met**" : "";
-        return "| %s | %s%s | %s |\n".formatted(line.what(), line.shown(), missed, line.goal() == null ? "" : line.goal());
+        return "| %s | %s%s | %s |\n"
+                .formatted(line.what(), line.shown(), missed, line.goal() == null ? "" : line.goal());
     }
 
     private static String name(Report.Part part) {

@@ -52,7 +52,8 @@ final class Turns implements AutoCloseable {
         double green = cluster.change(Stage.Created);
         Period creation = new Period(began, Instant.now());
         ServiceClient client = cluster.startClient(INDEX);
-        Turn turn = new Turn(green, creation, restart(Stage.WithoutStopDelay, client), restart(Stage.Restarted, client));
+        Turn turn =
+                new Turn(green, creation, restart(Stage.WithoutStopDelay, client), restart(Stage.Restarted, client));
         client.stop();
         return turn;
     }

@@ -60,10 +60,10 @@ public final class ClusterDirectory {
     /** Calls {@code changed} with each of these resources whose cluster has changed or was deleted. It must not block. */
     public <R extends CustomResource<? extends HasCluster, ?>> void onChange(
             IndexerResourceCache<R> dependents, Consumer<ResourceID> changed) {
-        CacheIndex<R> byCluster = new CacheIndex<>(dependents, "cluster-directory", resource -> ClusterResources.cluster(resource)
-                .stream()
-                .map(CacheIndex::key)
-                .toList());
+        CacheIndex<R> byCluster = new CacheIndex<>(
+                dependents, "cluster-directory", resource -> ClusterResources.cluster(resource).stream()
+                        .map(CacheIndex::key)
+                        .toList());
         listeners.add(cluster -> byCluster.find(List.of(CacheIndex.key(cluster))).stream()
                 .map(ResourceID::fromResource)
                 .forEach(changed));

@@ -27,7 +27,6 @@ public final class ClusterLink implements AutoCloseable {
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final NamedSecrets secrets;
-    
 
     /** @param changed called with each resource whose Secrets have changed */
     public ClusterLink(
@@ -50,7 +49,7 @@ public final class ClusterLink implements AutoCloseable {
 
     /** The state of an ElasticCluster. */
     public LinkState state(ResourceID cluster) {
-        
+
         // The cache can start or stop during the read.
         boolean wasComplete = directory.isComplete();
         Optional<ElasticCluster> resource = directory.resource(cluster);
@@ -58,11 +57,13 @@ public final class ClusterLink implements AutoCloseable {
             return new LinkState.NotSeenYet();
         }
         Optional<Instant> first = directory.firstReconcile(cluster);
-        Optional<ClusterDirectory.Entry> entry = directory.find(cluster.getNamespace().orElseThrow(), cluster.getName());
+        Optional<ClusterDirectory.Entry> entry =
+                directory.find(cluster.getNamespace().orElseThrow(), cluster.getName());
         if (first.isEmpty() && entry.isEmpty()) {
             directory.requestReconcile(cluster);
         }
-        boolean isStarting = first.isEmpty() || clock.instant().isBefore(first.get().plus(UNTIL_SEEN));
+        boolean isStarting =
+                first.isEmpty() || clock.instant().isBefore(first.get().plus(UNTIL_SEEN));
         return LinkRule.of(cluster, resource, entry, isStarting);
     }
 

@@ -24,7 +24,6 @@ public final class ConnectionPool implements AutoCloseable {
     /** In the order of their last use. */
     private final SequencedMap<ClusterEndpoint, Entry> entries = new LinkedHashMap<>();
 
-
     private final TargetClusters clusters = new TargetClusters(this::to);
     private boolean closed;
 
@@ -72,7 +71,8 @@ public final class ConnectionPool implements AutoCloseable {
     }
 
     private void closeIdle(Instant now) {
-        while (!entries.isEmpty() && entries.firstEntry().getValue().used().plus(IDLE).isBefore(now)) {
+        while (!entries.isEmpty()
+                && entries.firstEntry().getValue().used().plus(IDLE).isBefore(now)) {
             entries.pollFirstEntry().getValue().connection().close();
         }
     }

@@ -68,7 +68,13 @@ public class HealthEndpoint {
             request.response()
                     .setStatusCode(checks.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE)
                     .putHeader("Content-Type", "application/json; charset=UTF-8")
-                    .end(checks.isEmpty() ? UP : new JsonObject().put("status", "DOWN").put("checks", checks).encode());
+                    .end(
+                            checks.isEmpty()
+                                    ? UP
+                                    : new JsonObject()
+                                            .put("status", "DOWN")
+                                            .put("checks", checks)
+                                            .encode());
         });
     }
 }

@@ -102,7 +102,8 @@ public class OperatorLifecycle {
 
     private synchronized void startReconciles() {
         if (!stopping) {
-            // Clusters first. Otherwise each other resource would wait for its cluster, and move it forward in the queue.
+            // Clusters first. Otherwise each other resource would wait for its cluster, and move it forward in the
+            // queue.
             controllers().stream()
                     .sorted(Comparator.comparing(any -> !(any.getReconciler() instanceof ElasticClusterReconciler)))
                     .forEach(Controller::startEventProcessing);

@@ -68,9 +68,8 @@ final class KubernetesUserObjects implements UserObjects {
         this.link = link;
         this.realms = realms;
         this.byCluster = new CacheIndex<>(
-                context.getPrimaryCache(),
-                "cluster",
-                user -> clusterOf(user).map(CacheIndex::key).stream().toList());
+                context.getPrimaryCache(), "cluster", user -> clusterOf(user).map(CacheIndex::key).stream()
+                        .toList());
         this.clusters = new InformerEventSource<>(
                 InformerConfigurations.on(ElasticCluster.class, ElasticUser.class)
                         .withOnUpdateFilter(KubernetesUserObjects::hasAnotherSpec)

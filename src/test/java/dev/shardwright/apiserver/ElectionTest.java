@@ -77,7 +77,9 @@ class ElectionTest {
         }
 
         Replica leads() {
-            assertThat(inTheBackground(election::acquire)).succeedsWithin(PATIENCE).isEqualTo(true);
+            assertThat(inTheBackground(election::acquire))
+                    .succeedsWithin(PATIENCE)
+                    .isEqualTo(true);
             return this;
         }
 

@@ -42,7 +42,8 @@ import org.junit.jupiter.api.Test;
 /** The order of the first reconciles after a start, with one thread that the test holds back. */
 class ReconcileOrderTest {
     private static final Duration LONG = Duration.ofMinutes(1);
-    private static final List<String> NAMES = IntStream.range(0, 12).mapToObj(i -> "es-" + i).toList();
+    private static final List<String> NAMES =
+            IntStream.range(0, 12).mapToObj(i -> "es-" + i).toList();
 
     private final KubernetesClient client = ApiServer.shared().client();
     private final String namespace = ApiServer.shared().newNamespace();
@@ -90,9 +91,7 @@ class ReconcileOrderTest {
                     spec:
                       version: 8.19.21
                       nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
-                    """.formatted(name))
-                    .inNamespace(namespace)
-                    .create();
+                    """.formatted(name)).inNamespace(namespace).create();
             setReady(name, "True");
         }
     }
@@ -148,7 +147,8 @@ class ReconcileOrderTest {
     private void start() {
         operator.register(reconciler, o -> o.settingNamespaces(namespace));
         operator.start();
-        EventProcessor<?> events = ((Controller<?>) operator.getRegisteredControllers().iterator().next()).getEventProcessor();
+        EventProcessor<?> events =
+                ((Controller<?>) operator.getRegisteredControllers().iterator().next()).getEventProcessor();
         await().atMost(LONG)
                 .until(() -> !reconciler.order.isEmpty()
                         && NAMES.stream().allMatch(name -> events.isUnderProcessing(new ResourceID(name, namespace))));

@@ -112,31 +112,34 @@ final class RunningOperator implements AutoCloseable {
                 .withInformerStoppedHandler(this::informerStopped)
                 // A write after the stop would be counted as a write of the next operator.
                 .withReconciliationTerminationTimeout(Duration.ofSeconds(30))
-                .withMetrics(new AggregatedMetrics(List.of(new Metrics() {
-                    @Override
-                    public void reconciliationExecutionStarted(HasMetadata resource, Map<String, Object> metadata) {
-                        String name = resource.getMetadata().getName();
-                        reconciles.merge(resource.getKind() + " " + name, 1, Integer::sum);
-                    }
+                .withMetrics(new AggregatedMetrics(List.of(
+                        new Metrics() {
+                            @Override
+                            public void reconciliationExecutionStarted(
+                                    HasMetadata resource, Map<String, Object> metadata) {
+                                String name = resource.getMetadata().getName();
+                                reconciles.merge(resource.getKind() + " " + name, 1, Integer::sum);
+                            }
 
-                    @Override
-                    public void finishedReconciliation(HasMetadata resource, Map<String, Object> metadata) {
-                        finishedReconciles.merge(resource.getKind(), 1, Integer::sum);
-                    }
+                            @Override
+                            public void finishedReconciliation(HasMetadata resource, Map<String, Object> metadata) {
+                                finishedReconciles.merge(resource.getKind(), 1, Integer::sum);
+                            }
 
-                    /**
-                     * Wraps an Error, as the real operator does: the framework never completes a reconcile that throws
-                     * an Error.
-                     */
-                    @Override
-                    public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
-                        try {
-                            return execution.execute();
-                        } catch (Error e) {
-                            throw new IllegalStateException("the reconcile ended with " + e, e);
-                        }
-                    }
-                }, new ReconcileQueue()))));
+                            /**
+                             * Wraps an Error, as the real operator does: the framework never completes a reconcile that throws
+                             * an Error.
+                             */
+                            @Override
+                            public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
+                                try {
+                                    return execution.execute();
+                                } catch (Error e) {
+                                    throw new IllegalStateException("the reconcile ended with " + e, e);
+                                }
+                            }
+                        },
+                        new ReconcileQueue()))));
         register(ElasticCluster.class, reconciler);
         register(SnapshotRepository.class, repositories);
         register(Snapshot.class, snapshots);
@@ -176,7 +179,8 @@ final class RunningOperator implements AutoCloseable {
     /** Keeps the caches and reconciles nothing, as a replica does that waits for the lease. */
     void standBy() {
         operator.getRegisteredControllers()
-                .forEach(controller -> ((Controller<?>) controller).getEventProcessor().stop());
+                .forEach(controller ->
+                        ((Controller<?>) controller).getEventProcessor().stop());
     }
 
     /** The metrics in the text format of Prometheus. */

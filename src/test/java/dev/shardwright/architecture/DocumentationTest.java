@@ -62,10 +62,14 @@ class DocumentationTest {
                 continue;
             }
             Set<String> anchors = anchors(page);
-            words.stream().skip(1).filter(anchor -> !anchors.contains(anchor)).forEach(anchor -> gone.add(page + "#" + anchor));
+            words.stream()
+                    .skip(1)
+                    .filter(anchor -> !anchors.contains(anchor))
+                    .forEach(anchor -> gone.add(page + "#" + anchor));
         }
         assertThat(gone)
-                .as("what is gone. Keep each page, and each anchor as <a id=\"...\"></a> beside a link to the new place")
+                .as(
+                        "what is gone. Keep each page, and each anchor as <a id=\"...\"></a> beside a link to the new place")
                 .isEmpty();
         if (Boolean.getBoolean("anchors.record")) {
             recordAnchors();
@@ -74,7 +78,9 @@ class DocumentationTest {
 
     private static void recordAnchors() throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Path page : files("README.md", "docs", "samples/README.md").stream().sorted().toList()) {
+        for (Path page : files("README.md", "docs", "samples/README.md").stream()
+                .sorted()
+                .toList()) {
             if (page.toString().endsWith(".md")) {
                 lines.add(page + " " + String.join(" ", new TreeSet<>(anchors(page))));
             }

@@ -42,13 +42,21 @@ class EckComparisonTest {
     @Test
     @DisplayName("a ratio is one of medians, and one failed request in any run misses the goal")
     void figuresAreCompared() {
-        Report.Part part = part(
-                List.of(run(10, 0), run(90, 1), run(12, 0)), List.of(run(25, 2), run(24, 0), run(26, 3)), 3);
+        Report.Part part =
+                part(List.of(run(10, 0), run(90, 1), run(12, 0)), List.of(run(25, 2), run(24, 0), run(26, 3)), 3);
 
-        assertThat(part.line("no-delay-ratio").orElseThrow()).returns("0.48", Line::shown).returns(true, Line::met);
-        assertThat(part.line("defaults-ratio").orElseThrow()).returns("0.48", Line::shown).returns(false, Line::met);
-        assertThat(part.line("defaults-failed").orElseThrow()).returns("1", Line::shown).returns(false, Line::met);
-        assertThat(part.line("defaults-failed-eck").orElseThrow()).returns("5", Line::shown).returns(null, Line::met);
+        assertThat(part.line("no-delay-ratio").orElseThrow())
+                .returns("0.48", Line::shown)
+                .returns(true, Line::met);
+        assertThat(part.line("defaults-ratio").orElseThrow())
+                .returns("0.48", Line::shown)
+                .returns(false, Line::met);
+        assertThat(part.line("defaults-failed").orElseThrow())
+                .returns("1", Line::shown)
+                .returns(false, Line::met);
+        assertThat(part.line("defaults-failed-eck").orElseThrow())
+                .returns("5", Line::shown)
+                .returns(null, Line::met);
     }
 
     @Test
@@ -57,7 +65,9 @@ class EckComparisonTest {
         Report.Part part = part(List.of(run(10, 0, 1, 2, 50, 150)), List.of(run(20, 0, 1, 2, 3, 4, 60)), 1);
 
         assertThat(Table.forUsers(new Report(List.of(part)))).contains("for a new cluster | 2 | 4 | 0.5 |");
-        assertThat(part.line("idle-writes").orElseThrow()).returns("1", Line::shown).returns(false, Line::met);
+        assertThat(part.line("idle-writes").orElseThrow())
+                .returns("1", Line::shown)
+                .returns(false, Line::met);
     }
 
     @Test
@@ -67,7 +77,8 @@ class EckComparisonTest {
         Report report = new Report(List.of(part));
 
         assertThat(Table.all(report)).contains("| pairs of runs | 1 **not met** | 5 |");
-        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK, Headline.OF_MANUAL).flatMap(List::stream))
+        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK, Headline.OF_MANUAL)
+                        .flatMap(List::stream))
                 .filteredOn(headline -> headline.section().equals("eck"))
                 .isNotEmpty()
                 .allSatisfy(headline -> assertThat(headline.in(report)).isPresent());

@@ -29,7 +29,8 @@ class ReportTest {
         Report.Part fleet = part("fleet-100", "2026-01-01", Line.of("b", "b", 2, ""));
         Report.Part newer = part("one", "2026-02-02", Line.of("a", "a", 3, ""));
 
-        Report report = new Report(List.of()).with(fleet, ORDER).with(one, ORDER).with(newer, ORDER);
+        Report report =
+                new Report(List.of()).with(fleet, ORDER).with(one, ORDER).with(newer, ORDER);
 
         assertThat(report.parts()).containsExactly(newer, fleet);
     }
@@ -93,8 +94,13 @@ class ReportTest {
     @Test
     @DisplayName("long sections run only when they are named, and all run in a fixed order")
     void sectionsAreSelected() {
-        assertThat(Sections.select(List.of())).extracting(Section::name).contains("eck").doesNotContain("watching");
-        assertThat(Sections.select(List.of("watching", "eck"))).extracting(Section::name).containsExactly("eck", "watching");
+        assertThat(Sections.select(List.of()))
+                .extracting(Section::name)
+                .contains("eck")
+                .doesNotContain("watching");
+        assertThat(Sections.select(List.of("watching", "eck")))
+                .extracting(Section::name)
+                .containsExactly("eck", "watching");
     }
 
     @ParameterizedTest(name = "{0} is shown as {1}")

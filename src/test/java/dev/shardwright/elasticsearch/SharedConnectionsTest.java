@@ -91,7 +91,8 @@ class SharedConnectionsTest {
 
     @Test
     void aConnectionWithAClientCertificateIsUsedAgain() throws Exception {
-        try (TestServer server = TestServer.mutualTls(leaf, authority.certificatePem()).answers(this::health);
+        try (TestServer server =
+                        TestServer.mutualTls(leaf, authority.certificatePem()).answers(this::health);
                 HttpElasticsearch polls = TestClients.elasticsearch(
                         target(server.endpoint("es-0.nodes.shared.svc")).presenting(Optional.of(leaf)))) {
             assertThat(polls.health().asOptional()).isPresent();

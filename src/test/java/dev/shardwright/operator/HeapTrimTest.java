@@ -29,9 +29,7 @@ class HeapTrimTest {
         trim.check();
         committed = 56 * MEBI;
         trim.check();
-        assertThat(collections)
-                .as("the heap grew by less than 10 % plus 2 MiB")
-                .isOne();
+        assertThat(collections).as("the heap grew by less than 10 % plus 2 MiB").isOne();
         committed = 58 * MEBI;
         trim.check();
         assertThat(collections).isEqualTo(2);

@@ -81,7 +81,9 @@ class ReleaseTest {
         assertThat(release("v7.8.9").code()).isZero();
         String archive = work.resolve("target/release/shardwright-site.tar.gz").toString();
 
-        assertThat(runner.run("tar", "-xzOf", archive, "shardwright-site/index.html").output().lines())
+        assertThat(runner.run("tar", "-xzOf", archive, "shardwright-site/index.html")
+                        .output()
+                        .lines())
                 .containsExactly("v7.8.9");
     }
 

@@ -24,6 +24,7 @@ import java.util.Optional;
 final class CacheTrimmer {
     /** The containers of a thousand clusters are nearly all equal. */
     private final Interner<Container> containers = new Interner<>();
+
     private final Interner<String> texts = new Interner<>();
 
     /** Reduces an object that was just received from the API server. */

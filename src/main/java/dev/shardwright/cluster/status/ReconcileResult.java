@@ -108,7 +108,8 @@ public record ReconcileResult(
      * and Elasticsearch has not answered yet.
      */
     public boolean isTooEarly() {
-        return (seen.elasticsearch().equals(ElasticsearchFacts.NONE) || untilFirstTimeoutCounts().isPresent())
+        return (seen.elasticsearch().equals(ElasticsearchFacts.NONE)
+                        || untilFirstTimeoutCounts().isPresent())
                 && cluster.getStatus() != null
                 && cluster.getStatus().wasWritten()
                 && !seen.statefulSets().isEmpty()

@@ -61,7 +61,8 @@ public final class Connections {
         static Optional<Sharing> of(Target target, Duration longest) {
             return target.endpoints().stream()
                     .findFirst()
-                    .filter(node -> node.address().isPresent() && node.hostName().contains("."))
+                    .filter(node ->
+                            node.address().isPresent() && node.hostName().contains("."))
                     .map(node -> node.hostName().substring(node.hostName().indexOf('.')))
                     .map(domain -> new Sharing(domain, target.tls(), target.trust(), longest));
         }

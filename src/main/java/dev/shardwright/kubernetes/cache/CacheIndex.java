@@ -33,7 +33,8 @@ public final class CacheIndex<R extends HasMetadata> {
     public CacheIndex(IndexerResourceCache<R> cache, String name, Function<R, List<String>> keys) {
         this.cache = cache;
         this.keys = keys;
-        // The informer calls this after each change of its store and before the event: with the old version, then the new.
+        // The informer calls this after each change of its store and before the event: with the old version, then the
+        // new.
         cache.addIndexer(name, resource -> {
             ResourceID id = ResourceID.fromResource(resource);
             update(id, cache.get(id).isPresent() ? keysOf(resource) : List.of());

@@ -38,7 +38,9 @@ final class Compaction {
             try {
                 Object value = field.get(object);
                 Object smaller = compact(value);
-                if (smaller != value && field.getType().isInstance(smaller) && !Modifier.isFinal(field.getModifiers())) {
+                if (smaller != value
+                        && field.getType().isInstance(smaller)
+                        && !Modifier.isFinal(field.getModifiers())) {
                     field.set(object, smaller);
                 }
             } catch (IllegalAccessException e) {
@@ -52,10 +54,12 @@ final class Compaction {
             case String text -> {
                 return shared(text);
             }
-            case HashMap<?, ?> map when map.size() <= CompactMap.LARGEST -> {
+            case HashMap<?, ?> map
+            when map.size() <= CompactMap.LARGEST -> {
                 return map.isEmpty() ? Collections.emptyMap() : new CompactMap(map, Compaction::compact);
             }
-            case ArrayList<?> list when list.isEmpty() -> {
+            case ArrayList<?> list
+            when list.isEmpty() -> {
                 return Collections.emptyList();
             }
             case ArrayList<?> list -> {

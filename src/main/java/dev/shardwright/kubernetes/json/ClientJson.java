@@ -75,7 +75,8 @@ public final class ClientJson {
 
         @Override
         public <T> T unmarshal(String text, Class<T> type) {
-            Optional<WatchEvent> event = type == WatchEvent.class ? WatchedObject.event(text, mapper) : Optional.empty();
+            Optional<WatchEvent> event =
+                    type == WatchEvent.class ? WatchedObject.event(text, mapper) : Optional.empty();
             return event.isPresent() ? type.cast(event.get()) : super.unmarshal(text, type);
         }
 

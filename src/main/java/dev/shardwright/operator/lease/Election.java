@@ -185,7 +185,9 @@ public final class Election {
                 throw e;
             }
         }
-        Lease current = client.read().orElseGet(() -> LeaseRules.absent().edit().withSpec(held.getSpec()).build());
+        Lease current = client.read()
+                .orElseGet(() ->
+                        LeaseRules.absent().edit().withSpec(held.getSpec()).build());
         if (!LeaseRules.isStillHeld(held, current)) {
             return false;
         }

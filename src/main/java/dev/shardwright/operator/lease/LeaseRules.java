@@ -41,7 +41,8 @@ final class LeaseRules {
     static boolean isStillHeld(Lease held, Lease current) {
         return hasHolder(current)
                 && held.getSpec().getHolderIdentity().equals(current.getSpec().getHolderIdentity())
-                && Objects.equals(held.getSpec().getAcquireTime(), current.getSpec().getAcquireTime());
+                && Objects.equals(
+                        held.getSpec().getAcquireTime(), current.getSpec().getAcquireTime());
     }
 
     /** A lease that does not exist yet. */

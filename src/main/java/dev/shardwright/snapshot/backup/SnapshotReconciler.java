@@ -93,8 +93,8 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
 
     private static boolean isIn(Snapshot snapshot, SnapshotRepository repository) {
         return snapshot.getSpec()
-                        .repositoryRef()
-                        .name()
-                        .equals(repository.getMetadata().getName());
+                .repositoryRef()
+                .name()
+                .equals(repository.getMetadata().getName());
     }
 }

@@ -67,9 +67,7 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
         if (repository.getSpec().clusterRef() == null) {
             return Optional.empty();
         }
-        return RepositoryTypes.of(repository.getSpec())
-                .credentials(repository)
-                .flatMap(this::problem);
+        return RepositoryTypes.of(repository.getSpec()).credentials(repository).flatMap(this::problem);
     }
 
     private Optional<String> problem(ClientCredentials credentials) {

@@ -24,7 +24,8 @@ import java.util.Set;
  * @param members the number of nodes that must verify it
  * @param isFirstCheck whether this process of the operator has not checked it yet
  */
-record RepositoryReport(SnapshotRepository resource, Registration wanted, int members, boolean isFirstCheck, Instant now) {
+record RepositoryReport(
+        SnapshotRepository resource, Registration wanted, int members, boolean isFirstCheck, Instant now) {
     static final String READY = "Ready";
     private static final Set<SnapshotReason> STEPS = Set.of(
             SnapshotReason.ReadingRegistration,
@@ -50,11 +51,12 @@ record RepositoryReport(SnapshotRepository resource, Registration wanted, int me
      * last check had to wait: its reason is not written again with each attempt.
      */
     SnapshotRepositoryStatus inProgress(SnapshotReason reason, String message) {
-        boolean isKnown = verifiedFor(isFirstCheck ? AFTER_A_START : WHILE_VERIFYING).isPresent()
-                || ready().filter(c -> !c.getStatus().equals("True")
-                                && STEPS.stream().noneMatch(step -> step.isOf(c))
-                                && generation().equals(c.getObservedGeneration()))
-                        .isPresent();
+        boolean isKnown =
+                verifiedFor(isFirstCheck ? AFTER_A_START : WHILE_VERIFYING).isPresent()
+                        || ready().filter(c -> !c.getStatus().equals("True")
+                                        && STEPS.stream().noneMatch(step -> step.isOf(c))
+                                        && generation().equals(c.getObservedGeneration()))
+                                .isPresent();
         return isKnown ? unchanged() : unknown(reason, message);
     }
 

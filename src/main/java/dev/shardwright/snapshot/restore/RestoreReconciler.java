@@ -88,7 +88,9 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
     private void leftBehind(Restore resource, String what) {
         LOG.warn(
                 "Restore {} in {} is deleted: {}",
-                resource.getMetadata().getName(), resource.getMetadata().getNamespace(), what);
+                resource.getMetadata().getName(),
+                resource.getMetadata().getNamespace(),
+                what);
         writeEvent(resource, EventWriter.Type.Warning, SnapshotReason.LeftBehind, what);
     }
 
@@ -105,8 +107,8 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
     private static Set<ResourceID> affectedRestores(HasMetadata secondary, EventSourceContext<Restore> context) {
         return context.getPrimaryCache()
                 .list(secondary.getMetadata().getNamespace())
-                .filter(restore -> !restore.hasFinished()
-                                && (!(secondary instanceof Snapshot) || reads(restore, secondary)))
+                .filter(restore ->
+                        !restore.hasFinished() && (!(secondary instanceof Snapshot) || reads(restore, secondary)))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
     }

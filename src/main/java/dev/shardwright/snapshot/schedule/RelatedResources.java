@@ -49,7 +49,9 @@ final class RelatedResources {
         repositories = source(SnapshotRepository.class, RelatedResources::isRelated, context);
         clusters = source(ElasticCluster.class, this::isRelated, context);
         byCluster = new CacheIndex<>(
-                repositories, "cluster", any -> keys(any, Stream.of(any.getSpec().clusterName())));
+                repositories,
+                "cluster",
+                any -> keys(any, Stream.of(any.getSpec().clusterName())));
     }
 
     List<EventSource<?, SnapshotSchedule>> sources() {
@@ -72,7 +74,9 @@ final class RelatedResources {
             }
         }
         for (Restore restore : allRestores) {
-            if (isRelated(schedule, restore) && restore.getStatus() != null && restore.getStatus().cluster() != null) {
+            if (isRelated(schedule, restore)
+                    && restore.getStatus() != null
+                    && restore.getStatus().cluster() != null) {
                 clusterNames.add(restore.getStatus().cluster());
             }
         }
@@ -115,7 +119,9 @@ final class RelatedResources {
     /** The Restores of its drills, and others that read one of its snapshots. */
     private static boolean isRelated(SnapshotSchedule schedule, Restore restore) {
         return isNamedAfter(schedule, restore.getMetadata().getName())
-                || snapshotOf(restore).filter(name -> isNamedAfter(schedule, name)).isPresent();
+                || snapshotOf(restore)
+                        .filter(name -> isNamedAfter(schedule, name))
+                        .isPresent();
     }
 
     private static Optional<String> snapshotOf(Restore restore) {
@@ -232,13 +238,15 @@ final class RelatedResources {
     private static <T extends HasMetadata> List<T> named(
             InformerEventSource<T, SnapshotSchedule> source, SnapshotSchedule schedule, Set<String> names) {
         return names.stream()
-                .flatMap(name -> source.get(new ResourceID(name, schedule.getMetadata().getNamespace())).stream())
+                .flatMap(name ->
+                        source.get(new ResourceID(name, schedule.getMetadata().getNamespace())).stream())
                 .toList();
     }
 
     /** The keys of names in the namespace of an object. */
     private static List<String> keys(HasMetadata object, Stream<String> names) {
-        return names.map(name -> CacheIndex.key(new ResourceID(name, object.getMetadata().getNamespace())))
+        return names.map(name ->
+                        CacheIndex.key(new ResourceID(name, object.getMetadata().getNamespace())))
                 .toList();
     }
 }

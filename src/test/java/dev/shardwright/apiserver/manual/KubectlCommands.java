@@ -118,7 +118,9 @@ final class KubectlCommands {
         String inOneObject = jsonPath.replaceFirst("^\\.items\\[[^]]*]", "");
         for (MatchResult step : STEP.matcher(inOneObject).results().toList()) {
             path.add(step.group(1) == null ? step.group(2) : "*");
-            FILTER.matcher(step.group()).results().forEach(filter -> requireFields(kind, String.join(".", path) + filter.group(1)));
+            FILTER.matcher(step.group())
+                    .results()
+                    .forEach(filter -> requireFields(kind, String.join(".", path) + filter.group(1)));
         }
         kind.requireField(path);
     }
@@ -153,7 +155,8 @@ final class KubectlCommands {
             String path = operation.path("path").asText();
             kind.requireField(List.of(path.substring(1).split("/", -1)));
             String name = operation.path("op").asText();
-            if (!name.equals("test") && !(name.equals("remove") && example.at(path).isMissingNode())) {
+            if (!name.equals("test")
+                    && !(name.equals("remove") && example.at(path).isMissingNode())) {
                 applicable.add(operation);
             }
         }

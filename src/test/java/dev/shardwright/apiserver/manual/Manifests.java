@@ -75,7 +75,8 @@ final class Manifests {
             }
         }
         // The nearest place is the most likely one, so its refusal is reported.
-        candidates.sort(Comparator.comparing(candidate -> candidate.patch().toString().length()));
+        candidates.sort(
+                Comparator.comparing(candidate -> candidate.patch().toString().length()));
         List<Mistake> refusals = new ArrayList<>();
         for (Candidate candidate : candidates) {
             for (JsonNode manifest : candidate.manifests()) {

@@ -56,7 +56,8 @@ final class PageCheck {
     }
 
     private void check(Snippet snippet) {
-        for (String label : LABEL.matcher(snippet.text()).results().map(MatchResult::group).toList()) {
+        for (String label :
+                LABEL.matcher(snippet.text()).results().map(MatchResult::group).toList()) {
             require(labels.contains("`" + label + "`"), "docs/labels.md has no " + label);
         }
         if (snippet.language().equals("yaml")) {
@@ -73,7 +74,9 @@ final class PageCheck {
         if (words.getFirst().equals("kubectl") && arguments.indexOf("shardwright") != 0) {
             // Only these flags take files: elsewhere, deploy/indexer is a Deployment.
             Arguments line = kubectl.check(arguments);
-            Stream.of("--filename", "--kustomize", "--from-file").map(line::values).forEach(PageCheck::checkFiles);
+            Stream.of("--filename", "--kustomize", "--from-file")
+                    .map(line::values)
+                    .forEach(PageCheck::checkFiles);
             return;
         }
         checkFiles(words);
@@ -118,7 +121,10 @@ final class PageCheck {
             return;
         }
         // The plugin refuses an unknown option before --help, and otherwise prints its usage.
-        Kubectl usage = server.plugin(folder, withHelp(Stream.concat(Stream.of("shardwright"), arguments.stream()).toList()));
+        Kubectl usage = server.plugin(
+                folder,
+                withHelp(Stream.concat(Stream.of("shardwright"), arguments.stream())
+                        .toList()));
         require(usage.exitCode() == 0, usage.output().strip());
         List<String> operands = List.of(String.join(" ", arguments)
                 .replaceAll("(^| )(-A|--all-namespaces|--help|-\\S+=\\S+|-\\S+ \\S+)", "")
@@ -146,7 +152,8 @@ final class PageCheck {
     }
 
     private String helpOfHelm(String command) {
-        return server.helm(3, folder, (command + " --help").strip().split(" ", -1)).output();
+        return server.helm(3, folder, (command + " --help").strip().split(" ", -1))
+                .output();
     }
 
     private void checkMake(List<String> arguments) {
@@ -158,7 +165,8 @@ final class PageCheck {
     }
 
     private static String[] withHelp(List<String> arguments) {
-        return Stream.concat(arguments.stream().filter(word -> !word.equals("--help")), Stream.of("--help")).toArray(String[]::new);
+        return Stream.concat(arguments.stream().filter(word -> !word.equals("--help")), Stream.of("--help"))
+                .toArray(String[]::new);
     }
 
     private static void require(boolean condition, String mistake) {

@@ -49,8 +49,10 @@ final class Requests {
                 .build();
         HttpResponse<String> answer = http.sendAsync(request, String.class).join();
         if (!answer.isSuccessful()) {
-            throw new Mistake(
-                    Manifests.documents(answer.body()).getFirst().path("message").asText());
+            throw new Mistake(Manifests.documents(answer.body())
+                    .getFirst()
+                    .path("message")
+                    .asText());
         }
     }
 }

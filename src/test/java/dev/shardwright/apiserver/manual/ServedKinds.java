@@ -36,9 +36,10 @@ final class ServedKinds {
             "apiextensions.k8s.io/v1");
 
     /** The API server of the tests does not have the CRDs of these projects. */
-    private static final Pattern OF_OTHER_PROJECTS = Pattern.compile("applications?|elasticsearch|podmonitor|prometheusrule"
-            + "|.*\\b(k8s\\.elastic\\.co|cert-manager\\.io|strimzi\\.io|fluxcd\\.io|argoproj\\.io"
-            + "|kustomize\\.config\\.k8s\\.io|gateway\\.networking\\.k8s\\.io)");
+    private static final Pattern OF_OTHER_PROJECTS =
+            Pattern.compile("applications?|elasticsearch|podmonitor|prometheusrule"
+                    + "|.*\\b(k8s\\.elastic\\.co|cert-manager\\.io|strimzi\\.io|fluxcd\\.io|argoproj\\.io"
+                    + "|kustomize\\.config\\.k8s\\.io|gateway\\.networking\\.k8s\\.io)");
 
     private final KubernetesClient client;
     private final Map<String, List<APIResource>> resources = new LinkedHashMap<>();

@@ -21,8 +21,11 @@ record ShellText(List<List<String>> commands, List<String> inputs) {
     private static final Pattern BEFORE_THE_PROGRAM = Pattern.compile("\\w+=.*|sudo|do|then|if|until|while|watch");
 
     static ShellText of(String text) {
-        List<String> inputs =
-                HERE_DOCUMENT.matcher(text).results().map(match -> match.group(3)).toList();
+        List<String> inputs = HERE_DOCUMENT
+                .matcher(text)
+                .results()
+                .map(match -> match.group(3))
+                .toList();
         String code = HERE_DOCUMENT.matcher(text).replaceAll("$2").replace("\\\n", " ");
         List<List<String>> commands = new ArrayList<>();
         SUBSTITUTION.matcher(code).results().forEach(match -> commands.addAll(split(match.group(1))));
@@ -36,7 +39,8 @@ record ShellText(List<List<String>> commands, List<String> inputs) {
         Matcher token = TOKEN.matcher(code + "\n");
         while (token.find()) {
             String word = token.group("word");
-            if (word != null && !(words.isEmpty() && BEFORE_THE_PROGRAM.matcher(word).matches())) {
+            if (word != null
+                    && !(words.isEmpty() && BEFORE_THE_PROGRAM.matcher(word).matches())) {
                 words.add(unquoted(word));
             } else if (token.group("end") != null && !words.isEmpty()) {
                 commands.add(List.copyOf(words));

@@ -307,7 +307,8 @@ class StatusReportTest {
         for (FailureKind problem : FailureKind.values()) {
             World failed = World.settled(cluster)
                     .facts(new ElasticsearchFacts(
-                            Optional.empty(), Optional.of(new ElasticsearchFacts.PollFailure(problem, "no", NOW, NOW))));
+                            Optional.empty(),
+                            Optional.of(new ElasticsearchFacts.PollFailure(problem, "no", NOW, NOW))));
             assertThat(report(cluster, failed, NOW, List.of()).isTooEarly())
                     .as("only a timeout can come from the load of the start")
                     .isEqualTo(problem == FailureKind.TIMED_OUT);

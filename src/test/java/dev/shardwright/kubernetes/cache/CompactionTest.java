@@ -57,7 +57,9 @@ class CompactionTest {
         Map<String, String> labels = one.getMetadata().getLabels();
         assertThat(labels).isInstanceOf(CompactMap.class).doesNotContainKey("shared");
         assertThat(labels.keySet()).containsExactly("z", "a", "m");
-        assertThat(labels.get("z")).isEqualTo("shared").isSameAs(other.getMetadata().getLabels().get("z"));
+        assertThat(labels.get("z"))
+                .isEqualTo("shared")
+                .isSameAs(other.getMetadata().getLabels().get("z"));
         assertThat(one).hasSameHashCodeAs(Serialization.unmarshal(yaml, Pod.class));
     }
 

@@ -65,7 +65,8 @@ class DeferredPropertiesTest {
     void reportsTheSameError(String spec) {
         String pod = "{\"spec\":" + spec + "}";
 
-        assertThat(failure(deferred, pod)).hasMessage(failure(new ObjectMapper(), pod).getMessage());
+        assertThat(failure(deferred, pod))
+                .hasMessage(failure(new ObjectMapper(), pod).getMessage());
     }
 
     private static JsonMappingException failure(ObjectMapper mapper, String pod) {

@@ -47,7 +47,8 @@ class CandidacyTest {
     @Test
     void takesALeaseThatSomebodyCreatedWithoutTimes() {
         assertThat(freeAt(0, LeaseRules.absent())).isTrue();
-        assertThat(freeAt(0, HELD.edit().editSpec().withRenewTime(null).endSpec().build()))
+        assertThat(freeAt(
+                        0, HELD.edit().editSpec().withRenewTime(null).endSpec().build()))
                 .isTrue();
     }
 

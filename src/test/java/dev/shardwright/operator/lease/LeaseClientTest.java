@@ -117,7 +117,8 @@ class LeaseClientTest {
                         exchange.getRequestHeaders().getFirst("Authorization")));
         byte[] body = (lease ? LEASE : POD).getBytes(StandardCharsets.UTF_8);
         try (exchange) {
-            exchange.sendResponseHeaders(Objects.requireNonNullElse(failures.poll(), HttpURLConnection.HTTP_OK), body.length);
+            exchange.sendResponseHeaders(
+                    Objects.requireNonNullElse(failures.poll(), HttpURLConnection.HTTP_OK), body.length);
             exchange.getResponseBody().write(body);
         }
     }

@@ -236,7 +236,8 @@ class RepositoryWorkflowTest {
 
         assertReady("True", "Verified", VALIDITY);
         assertThat(world.written.stream()
-                        .allMatch(status -> status.conditions().getFirst().getStatus().equals("True")))
+                        .allMatch(status ->
+                                status.conditions().getFirst().getStatus().equals("True")))
                 .isEqualTo(staysReady);
     }
 

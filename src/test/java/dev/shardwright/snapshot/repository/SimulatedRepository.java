@@ -148,7 +148,8 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     @Override
     public Collection<SnapshotRepository> near(Writer writer) {
         return all().filter(other -> Writer.keysOf(other).stream()
-                        .anyMatch(key -> key.equals(CacheIndex.EVERY_KEY) || writer.keys().contains(key)))
+                        .anyMatch(key -> key.equals(CacheIndex.EVERY_KEY)
+                                || writer.keys().contains(key)))
                 .toList();
     }
 

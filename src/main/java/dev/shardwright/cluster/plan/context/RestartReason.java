@@ -1,7 +1,5 @@
 package dev.shardwright.cluster.plan.context;
 
-import dev.shardwright.cluster.plan.problems.VolumeResize;
-
 /** Why a node is restarted. */
 public enum RestartReason {
     /** The node's volume claim was deleted. It gets a new volume while other nodes have its data. */

@@ -15,7 +15,9 @@ public final class VoteMarks {
     public static Map<String, String> byNode(PlanContext s) {
         Map<String, String> marks = new TreeMap<>();
         for (PersistentVolumeClaim claim : s.seen().claims()) {
-            of(claim).ifPresent(mark -> marks.put(Names.nodeOf(claim.getMetadata().getName()), mark));
+            of(claim)
+                    .ifPresent(
+                            mark -> marks.put(Names.nodeOf(claim.getMetadata().getName()), mark));
         }
         return marks;
     }

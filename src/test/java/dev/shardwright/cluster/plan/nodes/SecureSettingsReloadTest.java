@@ -127,7 +127,9 @@ class SecureSettingsReloadTest {
                 .getMetadata()
                 .setAnnotations(marks(world.observe().pods().getFirst()));
         assertThat(names(world)).containsExactlyInAnyOrder("es-master-1", "es-master-2", "es-data-1");
-        assertThat(plan(world).podsToReload(World.settled(Fixtures.formed(Fixtures.cluster())).observe()))
+        assertThat(plan(world)
+                        .podsToReload(World.settled(Fixtures.formed(Fixtures.cluster()))
+                                .observe()))
                 .as("without a change")
                 .isEmpty();
         assertThat(plan(world, new Problem(ConditionReason.InvalidSpec, "x")).podsToReload(world.observe()))
