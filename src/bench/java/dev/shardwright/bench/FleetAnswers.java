@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * The responses of a cluster that has an ElasticUser. It counts the requests. The operator parses or keeps the long
- * lists, so these have about the size of real ones.
+ * lists, so these are long too. Their sizes are estimates.
  */
 final class FleetAnswers extends EsAnswers {
     static final String ROLE = "viewer";

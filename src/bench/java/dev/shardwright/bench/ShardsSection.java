@@ -57,9 +57,7 @@ final class ShardsSection implements Section {
                 TestNamespace namespace = installation.namespace("shards");
                 SimulatedClusters clusters = new SimulatedClusters(namespace)) {
             OperatorProcess operator = installation.process();
-            ClusterManifest first = SimulatedClusters.manifest()
-                    .put("/config", "{path.repo: [/snapshots]}")
-                    .putInPool("data", "replicas", "" + DATA_NODES);
+            ClusterManifest first = SimulatedClusters.manifest().putInPool("data", "replicas", "" + DATA_NODES);
             cluster = namespace.apply(first);
             Waiting.until(
                     "all pods", TIMEOUT, cluster::progress, () -> cluster.pods().size() == NODES);
@@ -87,9 +85,7 @@ final class ShardsSection implements Section {
 
     private void snapshot(OperatorProcess operator, Resources resources, int indices) {
         resources.apply(
-                "SnapshotRepository",
-                "backups",
-                "clusterRef: {name: " + cluster.name() + "}\nfs: {location: /snapshots}\n");
+                "SnapshotRepository", "backups", "clusterRef: {name: " + cluster.name() + "}\ns3: {bucket: backups}\n");
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", TIMEOUT);
         timed(operator, "snapshot", "snapshot, each index counted before and after", () -> resources
                 .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
