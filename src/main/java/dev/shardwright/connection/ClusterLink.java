@@ -49,7 +49,7 @@ public final class ClusterLink implements AutoCloseable {
 
     /** The state of an ElasticCluster. */
     public LinkState state(ResourceID cluster) {
-
+        Instant now = clock.instant();
         // The cache can start or stop during the read.
         boolean wasComplete = directory.isComplete();
         Optional<ElasticCluster> resource = directory.resource(cluster);
@@ -62,8 +62,7 @@ public final class ClusterLink implements AutoCloseable {
         if (first.isEmpty() && entry.isEmpty()) {
             directory.requestReconcile(cluster);
         }
-        boolean isStarting =
-                first.isEmpty() || clock.instant().isBefore(first.get().plus(UNTIL_SEEN));
+        boolean isStarting = first.isEmpty() || now.isBefore(first.get().plus(UNTIL_SEEN));
         return LinkRule.of(cluster, resource, entry, isStarting);
     }
 

@@ -28,7 +28,7 @@ public final class ReconcileQueue implements Metrics {
     /** The resources that were submitted before. Each later reconcile has an event or a timer as its cause. */
     private final Set<Key> submitted = ConcurrentHashMap.newKeySet();
     /** The framework reports a reconcile immediately before the same thread submits its task. */
-    private final ThreadLocal<Submission> next = new ThreadLocal<>();
+    private static final ThreadLocal<Submission> NEXT = new ThreadLocal<>();
 
     private volatile Threads threads;
 
@@ -58,7 +58,7 @@ public final class ReconcileQueue implements Metrics {
     public void reconcileCustomResource(HasMetadata resource, RetryInfo retry, Map<String, Object> metadata) {
         Key key = Key.of(ResourceID.fromResource(resource), metadata);
         Precedence precedence = Precedence.withoutEvent(resource);
-        next.set(new Submission(key, submitted.add(key) ? precedence : precedence.withEvent()));
+        NEXT.set(new Submission(key, submitted.add(key) ? precedence : precedence.withEvent()));
     }
 
     @Override
@@ -88,8 +88,8 @@ public final class ReconcileQueue implements Metrics {
 
         @Override
         public void execute(Runnable reconcile) {
-            Submission submission = Objects.requireNonNull(next.get(), "the framework has not reported this reconcile");
-            next.remove();
+            Submission submission = Objects.requireNonNull(NEXT.get(), "the framework has not reported this reconcile");
+            NEXT.remove();
             waiting.add(submission.key(), submission.precedence(), reconcile);
         }
 
