@@ -1,6 +1,7 @@
 package dev.shardwright.kubernetes.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -18,7 +19,10 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
      */
     public static final long PAGE = 200;
 
-    /** Up to six controllers cache the same resource. Only the same version of it is equal, because of its metadata. */
+    /**
+     * Up to six controllers cache the same resource. Its metadata identifies a version of it. Specs are not compared,
+     * because a quantity that is not valid throws an exception then.
+     */
     private static final Interner<HasMetadata> RESOURCES = new Interner<>();
 
     private final Consumer<? super R> trimmer;
@@ -35,13 +39,22 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
 
     @Override
     public R put(String key, R object) {
+        if (!(object instanceof CustomResource<?, ?> resource)) {
+            trimmer.accept(object);
+            return super.put(key, trimmed(object));
+        }
+        Object spec = resource.getSpec();
+        Object status = resource.getStatus();
         trimmer.accept(object);
-        return super.put(key, shared(trimmed(object)));
+        // Both are records, so a trimmer can only replace them.
+        boolean isWhole = resource.getSpec() == spec && resource.getStatus() == status;
+        return super.put(key, isWhole ? shared(trimmed(object)) : trimmed(object));
     }
 
-    @SuppressWarnings("unchecked") // Equal resources have the same kind.
-    private R shared(R object) {
-        return object instanceof CustomResource ? (R) RESOURCES.of(object) : object;
+    @SuppressWarnings("unchecked") // Resources with the same UID have the same kind.
+    private R shared(R resource) {
+        ObjectMeta version = resource.getMetadata();
+        return version.getUid() == null ? resource : (R) RESOURCES.of(version, resource);
     }
 
     /** The object without managed fields, in a compact form that cannot be changed. */

@@ -73,6 +73,29 @@ class TrimmedItemStoreTest {
         assertThat(other.get("es")).isSameAs(changed);
     }
 
+    /** The API server accepts it, and the client's class throws an exception when it is compared. */
+    @Test
+    void resourceWithAnInvalidQuantityIsStored() {
+        TrimmedItemStore<ElasticCluster> store = new TrimmedItemStore<>();
+        ElasticCluster invalid = cluster(3, "1Gi}, resources: {requests: {cpu: plenty}");
+
+        store.put("es", invalid);
+
+        assertThat(store.get("es")).isSameAs(invalid);
+    }
+
+    @Test
+    void resourceWithoutAPartIsNotShared() {
+        TrimmedItemStore<ElasticCluster> partial = new TrimmedItemStore<>(cluster -> cluster.setSpec(null));
+        TrimmedItemStore<ElasticCluster> whole = new TrimmedItemStore<>();
+
+        partial.put("es", cluster(4, "1Gi"));
+        whole.put("es", cluster(4, "1Gi"));
+
+        assertThat(partial.get("es").getSpec()).isNull();
+        assertThat(whole.get("es").getSpec()).isNotNull();
+    }
+
     private static ElasticCluster cluster(int version, String size) {
         return Serialization.unmarshal("""
                 apiVersion: shardwright.dev/v1alpha1
