@@ -27,7 +27,7 @@ public final class ClusterDirectory {
     private final Map<ResourceID, Instant> firstReconciles = new ConcurrentHashMap<>();
     private final Realms realms = new Realms();
     private volatile Consumer<ResourceID> reconcile = cluster -> {};
-    /** Empty in a process without the controller of ElasticClusters. */
+    /** The cache of the ElasticClusters; empty in a process without their controller. */
     private volatile Optional<Cache<ElasticCluster>> resources = Optional.empty();
 
     /**

@@ -58,7 +58,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final StatusPublisher publisher;
     private final ErrorReporter<ElasticCluster, ElasticClusterStatus> errors;
 
-    /** Empty until the framework has provided the context that caches need. */
+    /** The wiring is empty until the framework has provided the context that caches need. */
     private volatile Optional<ClusterWiring> wiring = Optional.empty();
 
     /** @param directory gets the data about each cluster, for other controllers */
@@ -125,7 +125,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         }
     }
 
-    /** It has no effect if the cluster no longer exists. */
+    /** Requests another reconcile. That has no effect if the cluster no longer exists. */
     private static UpdateControl<ElasticCluster> requeueAfter(Duration delay) {
         return UpdateControl.<ElasticCluster>noUpdate().rescheduleAfter(delay);
     }

@@ -21,7 +21,7 @@ public final class ConnectionPool implements AutoCloseable {
 
     private final InstantSource clock;
     private final Function<Target, DataApi.Connection> factory;
-    /** In the order of their last use. */
+    /** The connections, in the order of their last use. */
     private final SequencedMap<ClusterEndpoint, Entry> entries = new LinkedHashMap<>();
 
     private final TargetClusters clusters = new TargetClusters(this::to);

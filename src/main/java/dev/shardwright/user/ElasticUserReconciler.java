@@ -55,7 +55,7 @@ public final class ElasticUserReconciler implements Reconciler<ElasticUser>, Aut
     /** The cluster of each reconciled user. A replica without the lease has none, so it starts no round. */
     private final Map<ResourceID, ResourceID> clusters = new ConcurrentHashMap<>();
 
-    /** Empty until the framework has provided the context that caches need. */
+    /** The objects are empty until the framework has provided the context that caches need. */
     private volatile Optional<KubernetesUserObjects> objects = Optional.empty();
 
     /** @param directory the ElasticClusters that this operator manages */

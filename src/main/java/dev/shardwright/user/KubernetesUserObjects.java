@@ -85,7 +85,7 @@ final class KubernetesUserObjects implements UserObjects {
         this.events = new EventWriter(client);
     }
 
-    /** Empty if this part of the spec cannot be read. */
+    /** The cluster that a user names; empty if this part of the spec cannot be read. */
     static Optional<ResourceID> clusterOf(ElasticUser user) {
         return Optional.ofNullable(user.getSpec())
                 .map(ElasticUserSpec::clusterRef)

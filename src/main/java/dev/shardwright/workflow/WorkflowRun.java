@@ -108,8 +108,9 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
     }
 
     /**
-     * Repeats one of many steps until it succeeds, so that the others are not repeated, too. Then it restores the status from
-     * before the step. Only for steps that read: a change with an unknown result must not be repeated without a check.
+     * Repeats one of many steps until it succeeds, so that the others are not repeated, too. Then it restores the
+     * status from before the step. Use it only for steps that read: a change with an unknown result must not be
+     * repeated without a check.
      */
     public <T> T retry(Supplier<T> step) {
         S before = resource.getStatus();

@@ -116,7 +116,7 @@ public final class ApiServer {
         return clientAs(namespace, serviceAccount, serviceAccount + "/" + namespace);
     }
 
-    /** The same with another user agent. */
+    /** A client with the rights of a service account and with this user agent. The caller closes it. */
     KubernetesClient clientAs(String namespace, String serviceAccount, String userAgent) {
         return build(userAgent, user(namespace, serviceAccount));
     }

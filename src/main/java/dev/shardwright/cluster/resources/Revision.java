@@ -88,7 +88,7 @@ public record Revision(String hash, PodTemplateSpec template) {
                 .build();
     }
 
-    /** The same with the {@link StoredInputs}. */
+    /** The ControllerRevision that records this revision, with the {@link StoredInputs} in its annotations. */
     public ControllerRevision asRecord(ElasticCluster cluster, PodInputs inputs) {
         return new ControllerRevisionBuilder(asRecord(cluster, inputs.pool()))
                 .editMetadata()

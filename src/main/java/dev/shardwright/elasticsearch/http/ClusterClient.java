@@ -59,7 +59,7 @@ public final class ClusterClient {
         }
     }
 
-    /** See {@link ElasticsearchApi.Connection#retarget}. */
+    /** Implements {@link ElasticsearchApi.Connection#retarget}. */
     public synchronized void retarget(Target target) {
         if (closed || target.equals(state.target())) {
             return;
@@ -77,7 +77,7 @@ public final class ClusterClient {
         old.ifPresent(Connections::release);
     }
 
-    /** See {@link ElasticsearchApi.Connection#close}. */
+    /** Implements {@link ElasticsearchApi.Connection#close}. */
     public synchronized void close() {
         if (!closed) {
             closed = true;

@@ -35,7 +35,10 @@ public final class Connections {
     private static final TimeValue IDLE_LIMIT = TimeValue.ofSeconds(30);
     private static final TimeValue CHECK_WHEN_IDLE = TimeValue.ofSeconds(1);
     private static final TimeValue LIFETIME = TimeValue.ofMinutes(10);
-    /** More than all clients of a cluster use at the same time, so that slow requests of workflows delay no poll. */
+    /**
+     * The most connections to one node. It is more than all clients of a cluster use at the same time, so that slow
+     * requests of workflows delay no poll.
+     */
     private static final int PER_NODE = 16;
 
     private static final int TOTAL = 32;
@@ -45,7 +48,7 @@ public final class Connections {
     private static final int LINE_LIMIT = 16 * 1024;
     private static final int HEADER_LIMIT = 100;
 
-    /** Its lock also guards the number of users of all connections. */
+    /** The lock of this map also guards the number of users of all connections. */
     private static final Map<Sharing, Connections> SHARED = new HashMap<>();
 
     private final Optional<Sharing> sharing;
@@ -57,7 +60,10 @@ public final class Connections {
 
     /** @param domain that of the pods of one cluster */
     private record Sharing(String domain, boolean tls, Trust trust, Duration longest) {
-        /** Empty for an external cluster: every user can name its address, and could occupy the connections of others. */
+        /**
+         * Which clients may share connections to a target. None may for an external cluster: every user can name its
+         * address, and could occupy the connections of others.
+         */
         static Optional<Sharing> of(Target target, Duration longest) {
             return target.endpoints().stream()
                     .findFirst()
@@ -175,7 +181,7 @@ public final class Connections {
         lastAnswered = Optional.of(node);
     }
 
-    /** Begins a use. False when the connections are closed. */
+    /** Begins a use. The result is false when the connections are closed. */
     public boolean acquire() {
         synchronized (SHARED) {
             if (users == 0) {

@@ -15,7 +15,7 @@ public record StorageLocation(String text) {
     private static final Pattern SLASH = Pattern.compile("/");
 
     /**
-     * A location.
+     * Creates a location in a form that can be compared.
      *
      * @param root the service and the bucket, or what else contains the path. Its case does not matter
      * @param path can be null

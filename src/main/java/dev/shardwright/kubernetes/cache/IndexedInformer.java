@@ -107,7 +107,10 @@ final class IndexedInformer<T extends HasMetadata, P extends HasMetadata> extend
                 }));
     }
 
-    /** By label and not by owner: volume claims are kept without their owner, and other objects own the pods. */
+    /**
+     * The owner of an object according to its label. Owner references do not help: volume claims are kept without their
+     * owner, and other objects own the pods.
+     */
     private static Optional<ResourceID> owner(HasMetadata object, Function<HasMetadata, Optional<String>> label) {
         return label.apply(object)
                 .map(name -> new ResourceID(name, object.getMetadata().getNamespace()));

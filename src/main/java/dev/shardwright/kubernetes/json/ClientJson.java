@@ -49,7 +49,7 @@ public final class ClientJson {
         mapper.registerModule(DeferredProperties.module());
     }
 
-    /** For a client that Quarkus does not create. */
+    /** The serialization for a client that Quarkus does not create. */
     public static KubernetesSerialization serialization() {
         ObjectMapper mapper = new ObjectMapper();
         configure(mapper);

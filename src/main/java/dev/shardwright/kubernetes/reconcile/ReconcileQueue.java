@@ -78,7 +78,7 @@ public final class ReconcileQueue implements Metrics {
         submitted.remove(Key.of(resource, metadata));
     }
 
-    private final class Threads extends ThreadPoolExecutor {
+    private static final class Threads extends ThreadPoolExecutor {
         private final WaitingReconciles waiting;
 
         Threads(int count) {

@@ -23,7 +23,10 @@ interface RepositoryReferences {
     /** The UIDs of the ready pods of that cluster; empty for an external one. */
     Set<String> readyPods(SnapshotRepository repository);
 
-    /** Its pods from the API server, because the cache does not have their volumes; empty for an external cluster. */
+    /**
+     * The pods of the repository's cluster from the API server, because the cache does not have their volumes; empty
+     * for an external cluster.
+     */
     List<Pod> readPods(SnapshotRepository repository);
 
     /** Which nodes of that cluster will be restarted or removed, for messages; empty if there are none. */

@@ -115,8 +115,8 @@ record RepositoryReport(
     }
 
     /**
-     * How long the verification in the status is still valid. Empty if it has expired, or if it is for another registration
-     * or fewer nodes.
+     * How long the verification in the status is still valid. The result is empty if it has expired, or if it is for
+     * another registration or fewer nodes.
      */
     Optional<Duration> verifiedFor(Duration lasts) {
         if (written().isEmpty() || !RepositoryReadiness.isVerified(resource)) {

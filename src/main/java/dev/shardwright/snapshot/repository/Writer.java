@@ -56,7 +56,7 @@ record Writer(StorageLocation location, Optional<String> uuid) {
         return location.map(place -> new Writer(place, status.map(SnapshotRepositoryStatus::uuid)));
     }
 
-    /** The same for the registration of another client. */
+    /** The writer that the registration of another client describes; empty if it does not write. */
     static Optional<Writer> registered(SnapshotRepository resource, RepositoryInfo found) {
         return Optional.of(Registration.of(Registration.name(resource), found))
                 .filter(registration ->

@@ -440,7 +440,7 @@ class RepositoryWorkflowTest {
         assertThat(world.registered).containsEntry("r", theirs);
     }
 
-    /** For example because the administrator of the external cluster registers it from now on. */
+    /** A user removes it, for example, because the administrator of the external cluster registers it from now on. */
     @Test
     void registrationStaysWhenItIsRemovedFromTheSpec() {
         world = new RepositoryWorld(repo("r").outside(true));
