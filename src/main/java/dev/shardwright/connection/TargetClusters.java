@@ -5,8 +5,6 @@ import dev.shardwright.workflow.StoppedException;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -15,7 +13,7 @@ public final class TargetClusters {
     private static final int AT_ONE_CLUSTER = 4;
 
     private final Function<ClusterEndpoint, DataApi> connections;
-    private final Map<String, Semaphore> permits = new ConcurrentHashMap<>(); // by cluster
+    private final Map<String, Turns> turns = new ConcurrentHashMap<>(); // by cluster
 
     public TargetClusters(Function<ClusterEndpoint, DataApi> connections) {
         this.connections = connections;
@@ -37,26 +35,9 @@ public final class TargetClusters {
 
     /** Sends a request to the cluster of this name when fewer than four others are in progress. */
     <T> T call(String cluster, Runnable check, Supplier<T> request) {
-        Semaphore permit = permits.computeIfAbsent(cluster, name -> new Semaphore(AT_ONE_CLUSTER, true));
-        acquire(permit, check);
         try {
-            check.run();
-            return request.get();
+            return turns.computeIfAbsent(cluster, name -> new Turns(AT_ONE_CLUSTER)).take(check, request);
         } catch (CancellationException e) { // the operator is stopping
-            throw new StoppedException();
-        } finally {
-            permit.release();
-        }
-    }
-
-    /** If the cluster does not answer, this takes minutes. A workflow that must end does not wait that long. */
-    private static void acquire(Semaphore permit, Runnable check) {
-        try {
-            while (!permit.tryAcquire(1, TimeUnit.SECONDS)) {
-                check.run();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             throw new StoppedException();
         }
     }

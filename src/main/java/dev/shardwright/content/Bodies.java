@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.kubernetes.Digest;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,15 @@ final class Bodies {
 
     static JsonNode of(Object value) {
         return value == null ? NullNode.getInstance() : JSON.valueToTree(value);
+    }
+
+    /** The size of a value as JSON. A tree of it would need twenty times as much memory as the text. */
+    static int bytes(Object value) {
+        try {
+            return JSON.writeValueAsString(value).getBytes(StandardCharsets.UTF_8).length;
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("what was read from JSON can always be written", e);
+        }
     }
 
     static ObjectNode empty() {

@@ -6,6 +6,7 @@ import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.connection.Turns;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.workflow.WaitingException;
@@ -34,6 +35,10 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     /** The pause when only a change of the spec helps. That change starts the workflow at once. */
     private static final Duration NEVER = Duration.ofHours(1);
 
+    private static final int LARGE_BYTES = 256 << 10;
+    /** A pass holds several trees of the spec and of what the cluster has. A few large ones would fill the heap. */
+    private static final Turns LARGE = new Turns(1);
+
     private final WorkflowRun<ClusterContent, ClusterContentStatus> run;
     private final ContentReferences references;
     private final TargetCluster cluster;
@@ -57,12 +62,18 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         if (excess.isPresent()) {
             run.write(report().refused(ContentReason.InvalidSpec, excess.get()));
             run.repeatAfter(NEVER);
+        } else if (Declared.bytes(spec()) > LARGE_BYTES) {
+            LARGE.take(run::check, () -> {
+                reconcile();
+                return null;
+            });
         } else {
-            reconcile(PolicyAccess.of(Declared.of(spec()), spec().clusterRef() == null, cluster));
+            reconcile();
         }
     }
 
-    private void reconcile(PolicyAccess access) {
+    private void reconcile() {
+        PolicyAccess access = PolicyAccess.of(Declared.of(spec()), spec().clusterRef() == null, cluster);
         Declared declared = access.declared();
         OwnerRule owners = records.read(run.resource());
         Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());

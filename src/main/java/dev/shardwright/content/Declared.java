@@ -3,7 +3,6 @@ package dev.shardwright.content;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ContentReason;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,10 +51,9 @@ record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> inv
     /** Which limit a spec exceeds; empty if none. */
     static Optional<String> excess(ClusterContentSpec spec) {
         int objects = 0;
-        long bytes = 0;
+        long bytes = bytes(spec);
         for (Section section : Section.values()) {
             objects += section == Section.Settings ? 0 : section.in(spec).size();
-            bytes += Bodies.of(section.in(spec)).toString().getBytes(StandardCharsets.UTF_8).length;
         }
         int settings = Bodies.flat(Bodies.of(spec.clusterSettings())).size();
         int most = ClusterContentSpec.MOST_OBJECTS;
@@ -71,6 +69,13 @@ record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> inv
                 .filter(excess -> !excess.isEmpty())
                 .findFirst()
                 .map(excess -> excess + ". Nothing is changed: move a part to another ClusterContent");
+    }
+
+    /** The size of the objects and settings of a spec as JSON. */
+    static long bytes(ClusterContentSpec spec) {
+        return Stream.of(Section.values())
+                .mapToLong(section -> Bodies.bytes(section.in(spec)))
+                .sum();
     }
 
     boolean has(ObjectId id) {
