@@ -36,7 +36,8 @@ public final class TargetClusters {
     /** Sends a request to the cluster of this name when fewer than four others are in progress. */
     <T> T call(String cluster, Runnable check, Supplier<T> request) {
         try {
-            return turns.computeIfAbsent(cluster, name -> new Turns(AT_ONE_CLUSTER)).take(check, request);
+            return turns.computeIfAbsent(cluster, name -> new Turns(AT_ONE_CLUSTER))
+                    .take(check, request);
         } catch (CancellationException e) { // the operator is stopping
             throw new StoppedException();
         }
