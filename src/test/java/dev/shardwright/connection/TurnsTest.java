@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class TurnsTest {
-    private static final Runnable GO_ON = () -> {};
-
     private final Turns turns = new Turns(1);
 
     @Test
@@ -24,15 +22,15 @@ class TurnsTest {
             }
         };
 
-        assertThatThrownBy(() -> turns.take(GO_ON, () -> turns.take(stopsLater, () -> "second")))
+        assertThatThrownBy(() -> turns.take(() -> {}, () -> turns.take(stopsLater, () -> "second")))
                 .isInstanceOf(StoppedException.class);
     }
 
     @Test
     void workThatFailsEndsItsTurn() {
-        assertThatThrownBy(() -> turns.take(GO_ON, () -> Integer.parseInt("none")))
+        assertThatThrownBy(() -> turns.take(() -> {}, () -> Integer.parseInt("none")))
                 .isInstanceOf(NumberFormatException.class);
 
-        assertThat(turns.take(GO_ON, () -> "next")).isEqualTo("next");
+        assertThat(turns.take(() -> {}, () -> "next")).isEqualTo("next");
     }
 }
