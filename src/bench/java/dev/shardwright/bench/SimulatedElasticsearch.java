@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.logging.Level;
+import org.jboss.logmanager.LogContext;
 
 /** The HTTP port of all nodes of all clusters. The host name that a client asks for selects the cluster. */
 final class SimulatedElasticsearch implements AutoCloseable {
@@ -26,6 +28,8 @@ final class SimulatedElasticsearch implements AutoCloseable {
     private final HttpsServer server;
 
     SimulatedElasticsearch(String address) {
+        // Outside of the operator, the log handler of Quarkus collects all levels, under one lock for all requests.
+        LogContext.getLogContext().getLogger("").setLevel(Level.WARNING);
         try {
             server = HttpsServer.create(new InetSocketAddress(address, Names.HTTP_PORT), BACKLOG);
         } catch (IOException e) {
