@@ -13,7 +13,7 @@ public final class TargetClusters {
     private static final int AT_ONE_CLUSTER = 4;
 
     private final Function<ClusterEndpoint, DataApi> connections;
-    private final Map<String, Turns> turns = new ConcurrentHashMap<>(); // by cluster
+    private final Map<String, ConcurrencyLimit> limits = new ConcurrentHashMap<>(); // by cluster
 
     public TargetClusters(Function<ClusterEndpoint, DataApi> connections) {
         this.connections = connections;
@@ -36,7 +36,7 @@ public final class TargetClusters {
     /** Sends a request to the cluster of this name when fewer than four others are in progress. */
     <T> T call(String cluster, Runnable check, Supplier<T> request) {
         try {
-            return turns.computeIfAbsent(cluster, name -> new Turns(AT_ONE_CLUSTER))
+            return limits.computeIfAbsent(cluster, name -> new ConcurrencyLimit(AT_ONE_CLUSTER))
                     .take(check, request);
         } catch (CancellationException e) { // the operator is stopping
             throw new StoppedException();

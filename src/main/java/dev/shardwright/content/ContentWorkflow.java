@@ -4,9 +4,9 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.connection.ConcurrencyLimit;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.connection.Turns;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.workflow.WaitingException;
@@ -37,7 +37,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
 
     private static final int LARGE_BYTES = 256 << 10;
     /** A pass holds several trees of the spec and of what the cluster has. A few large ones would fill the heap. */
-    private static final Turns LARGE = new Turns(1);
+    private static final ConcurrencyLimit LARGE = new ConcurrencyLimit(1);
 
     private final WorkflowRun<ClusterContent, ClusterContentStatus> run;
     private final ContentReferences references;
@@ -58,11 +58,12 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
 
     @Override
     public void run() {
-        Optional<String> excess = Declared.excess(spec());
+        long bytes = Declared.bytes(spec());
+        Optional<String> excess = Declared.excess(spec(), bytes);
         if (excess.isPresent()) {
             run.write(report().refused(ContentReason.InvalidSpec, excess.get()));
             run.repeatAfter(NEVER);
-        } else if (Declared.bytes(spec()) > LARGE_BYTES) {
+        } else if (bytes > LARGE_BYTES) {
             LARGE.take(run::check, () -> {
                 reconcile();
                 return null;

@@ -50,8 +50,12 @@ record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> inv
 
     /** Which limit a spec exceeds; empty if none. */
     static Optional<String> excess(ClusterContentSpec spec) {
+        return excess(spec, bytes(spec));
+    }
+
+    /** The same for a spec whose {@link #bytes} are known. */
+    static Optional<String> excess(ClusterContentSpec spec, long bytes) {
         int objects = 0;
-        long bytes = bytes(spec);
         for (Section section : Section.values()) {
             objects += section == Section.Settings ? 0 : section.in(spec).size();
         }

@@ -20,8 +20,6 @@ import java.util.function.Supplier;
  */
 @Singleton
 public class HealthEndpoint {
-    private static final String UP = "{\"status\":\"UP\",\"checks\":[]}";
-
     private final Operator operator;
     private final OperatorLifecycle lifecycle;
     private final InstantSource clock;
@@ -68,13 +66,10 @@ public class HealthEndpoint {
             request.response()
                     .setStatusCode(checks.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE)
                     .putHeader("Content-Type", "application/json; charset=UTF-8")
-                    .end(
-                            checks.isEmpty()
-                                    ? UP
-                                    : new JsonObject()
-                                            .put("status", "DOWN")
-                                            .put("checks", checks)
-                                            .encode());
+                    .end(new JsonObject()
+                            .put("status", checks.isEmpty() ? "UP" : "DOWN")
+                            .put("checks", checks)
+                            .encode());
         });
     }
 }

@@ -4,6 +4,7 @@ import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.connection.ConnectionPool;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.reconcile.ControllerStop;
+import dev.shardwright.kubernetes.reconcile.Controllers;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
 import dev.shardwright.operator.lease.Election;
 import dev.shardwright.operator.lease.LeaseClient;
@@ -19,7 +20,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +90,7 @@ public class OperatorLifecycle {
         operator.getConfigurationService()
                 .getExecutorServiceManager()
                 .boundedExecuteAndWaitForAllToComplete(
-                        controllers().stream(),
+                        Controllers.of(operator).stream(),
                         controller -> {
                             controller.start(false);
                             return null;
@@ -104,16 +104,10 @@ public class OperatorLifecycle {
         if (!stopping) {
             // Clusters first. Otherwise each other resource would wait for its cluster, and move it forward in the
             // queue.
-            controllers().stream()
+            Controllers.of(operator).stream()
                     .sorted(Comparator.comparing(any -> !(any.getReconciler() instanceof ElasticClusterReconciler)))
                     .forEach(Controller::startEventProcessing);
         }
-    }
-
-    private List<Controller<?>> controllers() {
-        return operator.getRegisteredControllers().stream()
-                .<Controller<?>>map(controller -> (Controller<?>) controller)
-                .toList();
     }
 
     /** Another replica may soon reconcile, so there is no orderly stop, which takes time and may write. */

@@ -3,7 +3,6 @@ package dev.shardwright.kubernetes.reconcile;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.processing.Controller;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,8 +18,7 @@ public final class ControllerStop {
      * @return false if a reconcile still runs after this time. The caches then stay, and the process must end at once
      */
     public static boolean stop(Operator operator, RunningReconciles reconciles, Duration atMost) throws Exception {
-        List<Controller<?>> controllers = new ArrayList<>();
-        operator.getRegisteredControllers().forEach(c -> controllers.add((Controller<?>) c));
+        List<Controller<?>> controllers = Controllers.of(operator);
         controllers.forEach(controller -> controller.getEventProcessor().stop());
         reconciles.refuseNew();
         if (!reconciles.awaitEnd(atMost)) {

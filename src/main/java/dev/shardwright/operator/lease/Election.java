@@ -1,5 +1,6 @@
 package dev.shardwright.operator.lease;
 
+import dev.shardwright.kubernetes.errors.ApiErrors;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Acquires, renews and releases the lease for one replica. A renewal is one request, and a waiting replica watches the
  * lease. The elector of fabric8 needs two requests, and has one interval for the holder and for those who wait.
  *
- * <p>Renewals and the watchdog each have a platform thread. Virtual threads are not preempted, so a reconcile that
+ * <p>Renewals and the checks of the age each have a platform thread. Virtual threads are not preempted, so a reconcile that
  * computes for seconds could delay them.
  */
 public final class Election {
@@ -32,7 +33,7 @@ public final class Election {
     private final LeaseTimes times;
     private final InstantSource clock;
     private final Consumer<String> onLost;
-    private final LeaseWatchdog watchdog;
+    private final LeaseAge age;
     private final AtomicBoolean ended = new AtomicBoolean();
     private final ScheduledExecutorService timers = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().daemon().name("lease-", 1).factory());
@@ -52,7 +53,7 @@ public final class Election {
         this.times = times;
         this.clock = clock;
         this.onLost = onLost;
-        this.watchdog = new LeaseWatchdog(clock, System::nanoTime, times.longestWithoutRenewal());
+        this.age = new LeaseAge(clock, System::nanoTime, times.longestWithoutRenewal());
     }
 
     /**
@@ -88,7 +89,7 @@ public final class Election {
             while (!ended.get()) {
                 Optional<Lease> free = readIfFree(candidacy);
                 if (free.isEmpty()) {
-                    watch.awaitChance();
+                    watch.awaitPossiblyFree();
                 } else if (take(free.get())) {
                     return true;
                 } else {
@@ -129,7 +130,7 @@ public final class Election {
         if (ended.get()) {
             return false;
         }
-        LeaseWatchdog.Moment sent = watchdog.now();
+        LeaseAge.Moment sent = age.now();
         try {
             held = client.write(LeaseRules.taken(free, identity, sent.time(), times.valid()));
         } catch (KubernetesClientException e) {
@@ -140,11 +141,15 @@ public final class Election {
             return false;
         }
         LOG.info("{} has the lease", identity);
-        watchdog.renewedAt(sent);
-        scheduleRenewal(times.renew().minus(watchdog.age()));
+        renewedAt(sent);
         long tick = times.retry().toMillis();
         Future<?> unused = timers.scheduleWithFixedDelay(this::checkAge, tick, tick, TimeUnit.MILLISECONDS);
         return true;
+    }
+
+    private void renewedAt(LeaseAge.Moment sent) {
+        age.renewedAt(sent);
+        scheduleRenewal(times.renew().minus(age.get()));
     }
 
     private void scheduleRenewal(Duration delay) {
@@ -155,17 +160,16 @@ public final class Election {
         if (ended.get()) {
             return;
         }
-        LeaseWatchdog.Moment sent = watchdog.now();
+        LeaseAge.Moment sent = age.now();
         try {
             if (change(lease -> LeaseRules.renewed(lease, sent.time()))) {
-                watchdog.renewedAt(sent);
-                scheduleRenewal(times.renew().minus(watchdog.age()));
+                renewedAt(sent);
             } else {
                 lose("another operator has the lease");
             }
         } catch (RuntimeException e) {
             LOG.warn("the lease could not be renewed: {}", e.getMessage());
-            Duration spent = Duration.ofNanos(watchdog.now().nanos() - sent.nanos());
+            Duration spent = Duration.ofNanos(age.now().nanos() - sent.nanos());
             scheduleRenewal(times.retry().minus(spent));
         }
     }
@@ -181,7 +185,7 @@ public final class Election {
             held = client.write(edit.apply(held));
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+            if (!ApiErrors.isOutdated(e)) {
                 throw e;
             }
         }
@@ -196,9 +200,9 @@ public final class Election {
     }
 
     private void checkAge() {
-        if (watchdog.mayHaveExpired()) {
+        if (age.mayHaveExpired()) {
             lose("the last known renewal of the lease was %d s ago and another operator may become leader"
-                    .formatted(watchdog.age().toSeconds()));
+                    .formatted(age.get().toSeconds()));
         }
     }
 

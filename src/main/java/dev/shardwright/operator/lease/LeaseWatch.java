@@ -39,7 +39,7 @@ final class LeaseWatch implements AutoCloseable {
     }
 
     /** Returns when the lease may be free. */
-    void awaitChance() throws InterruptedException {
+    void awaitPossiblyFree() throws InterruptedException {
         openIfDue();
         Event event = events.poll(times.retry().toMillis(), TimeUnit.MILLISECONDS);
         while (event == Event.HELD) {

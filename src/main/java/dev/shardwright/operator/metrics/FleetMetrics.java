@@ -4,11 +4,11 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.ElasticClusterReconciler;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.Statistics;
+import dev.shardwright.kubernetes.reconcile.Controllers;
 import dev.shardwright.operator.metrics.Column.Row;
 import dev.shardwright.operator.metrics.StatisticsCache.Numbers;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.RegisteredController;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -96,8 +96,7 @@ public final class FleetMetrics {
     /** What the controllers have in their caches. A replica that waits for the lease has them too, and reports nothing. */
     private static Optional<List<CustomResource<?, ?>>> resources(Operator operator) {
         List<CustomResource<?, ?>> all = new ArrayList<>();
-        for (RegisteredController<?> registered : operator.getRegisteredControllers()) {
-            Controller<?> controller = (Controller<?>) registered;
+        for (Controller<?> controller : Controllers.of(operator)) {
             if (!controller.getEventProcessor().isRunning()) {
                 return Optional.empty();
             }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /** Knows whether the lease may have expired. It sends no request, so a request that hangs cannot delay its answer. */
-final class LeaseWatchdog {
+final class LeaseAge {
     private final InstantSource clock;
     private final LongSupplier nanos;
     private final Duration longest;
@@ -16,12 +16,12 @@ final class LeaseWatchdog {
     record Moment(Instant time, long nanos) {}
 
     /**
-     * Creates a watchdog for a lease that counts as renewed now.
+     * The lease counts as renewed now.
      *
      * @param nanos a monotonic clock: {@link System#nanoTime()}
      * @param longest for how long after a renewal the holder may work
      */
-    LeaseWatchdog(InstantSource clock, LongSupplier nanos, Duration longest) {
+    LeaseAge(InstantSource clock, LongSupplier nanos, Duration longest) {
         this.clock = clock;
         this.nanos = nanos;
         this.longest = longest;
@@ -38,11 +38,11 @@ final class LeaseWatchdog {
     }
 
     boolean mayHaveExpired() {
-        return age().compareTo(longest) > 0;
+        return get().compareTo(longest) > 0;
     }
 
     /** The maximum of two clocks: one may be set back, and the other one stops while the machine is suspended. */
-    Duration age() {
+    Duration get() {
         Moment last = renewed;
         Duration byWallClock = Duration.between(last.time(), clock.instant());
         Duration byMonotonicClock = Duration.ofNanos(nanos.getAsLong() - last.nanos());

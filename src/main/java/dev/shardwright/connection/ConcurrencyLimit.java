@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Lets only a number of workflows do something at the same time. */
-public final class Turns {
+public final class ConcurrencyLimit {
     private final Semaphore free;
 
-    public Turns(int count) {
+    public ConcurrencyLimit(int count) {
         free = new Semaphore(count, true);
     }
 

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-class LeaseWatchdogTest {
+class LeaseAgeTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private Duration elapsed = Duration.ZERO;
     private Duration clockOffset = Duration.ZERO;
-    private final LeaseWatchdog watchdog = new LeaseWatchdog(
+    private final LeaseAge age = new LeaseAge(
             () -> START.plus(elapsed).plus(clockOffset),
             () -> elapsed.toNanos(),
             LeaseTimes.DEFAULT.longestWithoutRenewal());
@@ -19,33 +19,33 @@ class LeaseWatchdogTest {
     @Test
     void holderStopsThreeSecondsBeforeAnUnrenewedLeaseExpires() {
         pass(12);
-        assertThat(watchdog.mayHaveExpired()).isFalse();
+        assertThat(age.mayHaveExpired()).isFalse();
 
         pass(1);
-        assertThat(watchdog.mayHaveExpired()).isTrue();
+        assertThat(age.mayHaveExpired()).isTrue();
     }
 
     @Test
     void slowRenewalCountsFromItsRequest() {
         pass(3);
-        LeaseWatchdog.Moment sent = watchdog.now();
+        LeaseAge.Moment sent = age.now();
         pass(5);
-        watchdog.renewedAt(sent);
+        age.renewedAt(sent);
 
         pass(7);
-        assertThat(watchdog.mayHaveExpired()).isFalse();
+        assertThat(age.mayHaveExpired()).isFalse();
         pass(1);
-        assertThat(watchdog.mayHaveExpired()).isTrue();
+        assertThat(age.mayHaveExpired()).isTrue();
     }
 
     @Test
     void clockSetBackNeitherExtendsNorEndsTheLease() {
         clockOffset = Duration.ofHours(-1);
         pass(12);
-        assertThat(watchdog.mayHaveExpired()).isFalse();
+        assertThat(age.mayHaveExpired()).isFalse();
 
         pass(1);
-        assertThat(watchdog.mayHaveExpired()).isTrue();
+        assertThat(age.mayHaveExpired()).isTrue();
     }
 
     /** While a machine is suspended, only the wall clock advances. */
@@ -53,7 +53,7 @@ class LeaseWatchdogTest {
     void leaseMayHaveExpiredAfterTheMachineWasSuspended() {
         clockOffset = Duration.ofMinutes(1);
 
-        assertThat(watchdog.mayHaveExpired()).isTrue();
+        assertThat(age.mayHaveExpired()).isTrue();
     }
 
     private void pass(int seconds) {

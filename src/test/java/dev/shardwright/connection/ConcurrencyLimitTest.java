@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class TurnsTest {
-    private final Turns turns = new Turns(1);
+class ConcurrencyLimitTest {
+    private final ConcurrencyLimit limit = new ConcurrencyLimit(1);
 
     @Test
     void workflowWaitsForItsTurnUntilItMustStop() {
@@ -22,15 +22,15 @@ class TurnsTest {
             }
         };
 
-        assertThatThrownBy(() -> turns.take(() -> {}, () -> turns.take(stopsLater, () -> "second")))
+        assertThatThrownBy(() -> limit.take(() -> {}, () -> limit.take(stopsLater, () -> "second")))
                 .isInstanceOf(StoppedException.class);
     }
 
     @Test
     void workThatFailsEndsItsTurn() {
-        assertThatThrownBy(() -> turns.take(() -> {}, () -> Integer.parseInt("none")))
+        assertThatThrownBy(() -> limit.take(() -> {}, () -> Integer.parseInt("none")))
                 .isInstanceOf(NumberFormatException.class);
 
-        assertThat(turns.take(() -> {}, () -> "next")).isEqualTo("next");
+        assertThat(limit.take(() -> {}, () -> "next")).isEqualTo("next");
     }
 }
