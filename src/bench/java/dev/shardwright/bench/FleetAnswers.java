@@ -21,8 +21,7 @@ final class FleetAnswers extends EsAnswers {
 
     private static final String MODULES = list(80, i -> "{\"name\":\"x-pack-module-" + i + "\"}");
     private static final String JAVA_OPTIONS = list(45, i -> "\"-Des.simulated.option" + i + "=true\"");
-    private static final String ROLES =
-            "{%s,%s,%s}".formatted(role("superuser", 2), role(ROLE, 4), list(28, i -> role("reserved_" + i, 4)));
+    private static final String ROLES = "{%s,%s}".formatted(role("superuser", 2), role(ROLE, 4));
 
     /** The kinds of requests that are counted. */
     enum Asked {
@@ -52,7 +51,7 @@ final class FleetAnswers extends EsAnswers {
         Answer answer =
                 switch (path) {
                     case "/_security/_authenticate" -> ok("{\"roles\":[\"" + ROLE + "\"],\"enabled\":true}");
-                    case "/_security/role" -> ok(ROLES);
+                    case "/_security/role/superuser," + ROLE -> ok(ROLES);
                     case "/_security/_query/api_key" -> ok("{\"count\":0}");
                     case "/_ssl/certificates" ->
                         ok("[{\"path\":\"http/tls.crt\",\"serial_number\":\"" + serialNumber + "\"}]");

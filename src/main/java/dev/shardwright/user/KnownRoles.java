@@ -12,15 +12,15 @@ import java.util.Set;
  *
  * @param inFile those of roles.yml; empty if the cluster was not reconciled yet
  * @param dropped those of roles.yml that Elasticsearch does not use
- * @param inApi the built-in ones and those of the API; empty if Elasticsearch has not listed them yet
+ * @param inApi the answer of Elasticsearch for each role about which it was last asked
  */
-record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Optional<Map<String, Role>> inApi) {
+record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Map<String, Optional<Role>> inApi) {
     /** @param needsLicense whether it has document or field level security */
     record InFile(String digest, boolean needsLicense) {}
 
     /** Whether it is known of each of these roles whether it exists. */
     boolean covers(List<String> roles) {
-        return inFile.isPresent() && (inApi.isPresent() || roles.stream().allMatch(this::isInFile));
+        return inFile.isPresent() && roles.stream().allMatch(role -> isInFile(role) || inApi.containsKey(role));
     }
 
     /** The roles among these that are known not to exist, or to be disabled by the license. */
@@ -66,7 +66,7 @@ record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Opt
                 : ofApi(role).filter(Role::licensed).map(Role::digest);
     }
 
-    private Optional<Role> ofApi(String role) {
-        return inApi.map(roles -> roles.get(role));
+    Optional<Role> ofApi(String role) {
+        return inApi.getOrDefault(role, Optional.empty());
     }
 }

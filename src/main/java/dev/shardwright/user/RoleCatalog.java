@@ -30,7 +30,7 @@ final class RoleCatalog {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final Map<String, Instant> missingSince = new HashMap<>();
-    private KnownRoles known = new KnownRoles(Optional.empty(), Set.of(), Optional.empty());
+    private KnownRoles known = new KnownRoles(Optional.empty(), Set.of(), Map.of());
     private Optional<String> file = Optional.empty();
     private Map<String, Optional<RoleState>> states = Map.of();
     private Optional<String> failure = Optional.empty();
@@ -79,19 +79,27 @@ final class RoleCatalog {
                 .toList();
     }
 
-    /** Asks Elasticsearch if that is due. After a failure, the last answer stays. */
+    /**
+     * Asks Elasticsearch if that is due. After a failure, the last answer stays.
+     *
+     * @param used the roles of all users, each once
+     */
     void ask(SecurityApi api, List<String> used, Instant now) {
         boolean expecting = used.stream()
-                .anyMatch(role -> !known.isInFile(role)
-                        && known.inApi()
-                                .filter(roles -> roles.containsKey(role))
-                                .isEmpty()
-                        && !isOverdue(List.of(role), now));
-        if (!used.stream().allMatch(known::isInFile) && !now.isBefore(asked.plus(expecting ? EXPECTING : IDLE))) {
+                .anyMatch(
+                        role -> !known.isInFile(role) && known.ofApi(role).isEmpty() && !isOverdue(List.of(role), now));
+        boolean hasNewRole = failure.isEmpty()
+                && used.stream()
+                        .anyMatch(
+                                role -> !known.isInFile(role) && !known.inApi().containsKey(role));
+        boolean isDue = hasNewRole || !now.isBefore(asked.plus(expecting ? EXPECTING : IDLE));
+        if (isDue && !used.stream().allMatch(known::isInFile)) {
             asked = now;
-            switch (api.roles()) {
+            switch (api.roles(used)) {
                 case Reply.Answer<Map<String, Role>>(var roles) -> {
-                    known = new KnownRoles(known.inFile(), known.dropped(), Optional.of(roles));
+                    Map<String, Optional<Role>> answers = used.stream()
+                            .collect(Collectors.toMap(role -> role, role -> Optional.ofNullable(roles.get(role))));
+                    known = new KnownRoles(known.inFile(), known.dropped(), answers);
                     failure = Optional.empty();
                 }
                 case Reply.Failure<Map<String, Role>> failed -> failure = Optional.of(failed.message());

@@ -121,7 +121,7 @@ class SimulatedAnswersTest {
             assertRegistered(api);
         }
         try (HttpSecurity api = new HttpSecurity(target)) {
-            assertThat(value(api.roles())).containsKey(FleetAnswers.ROLE);
+            assertThat(value(api.roles(List.of(FleetAnswers.ROLE)))).containsKey(FleetAnswers.ROLE);
             assertThat(value(api.logIn(node, target.authentication()))).containsExactly(FleetAnswers.ROLE);
             assertThat(value(api.certificates(node))).containsExactly("c0ffee");
             assertThat(value(api.keys(new SecurityApi.KeyQuery("", Set.of(), Map.of(), 1))))

@@ -61,7 +61,7 @@ class HttpSecurityTest {
         server.answers(200, "{\"roles\":[\"a\"]}");
         assertThat(security.logIn(server.endpoint("node"), new Authentication.ApiKey("a2V5")))
                 .isEqualTo(Reply.answer(Set.of("a")));
-        security.roles();
+        security.roles(List.of("a"));
 
         assertThat(server.requests().getFirst()).endsWith("Authorization=ApiKey a2V5");
         assertThat(server.requests().getLast())
@@ -82,9 +82,47 @@ class HttpSecurityTest {
                 {"superuser":{"cluster":["all"]},"other":{"cluster":["monitor"]},
                  "same":{"run_as":[],"metadata":{"a":1},"transient_metadata":{"enabled":true},"cluster":["all"]}}""");
 
-        Map<String, SecurityApi.Role> roles = security.roles().asOptional().orElseThrow();
+        Map<String, SecurityApi.Role> roles = security.roles(List.of("superuser", "other", "same"))
+                .asOptional()
+                .orElseThrow();
 
         assertThat(roles.get("superuser")).isEqualTo(roles.get("same")).isNotEqualTo(roles.get("other"));
+    }
+
+    @Test
+    void onlyTheNamedRolesAreRequested() {
+        server.answers(200, "{\"superuser\":{},\"logs.reader-1\":{}}");
+
+        assertThat(security.roles(List.of("logs.reader-1", "missing"))
+                        .asOptional()
+                        .orElseThrow())
+                .containsOnlyKeys("logs.reader-1");
+        assertThat(server.sent())
+                .singleElement()
+                .asString()
+                .startsWith("GET /_security/role/superuser,logs.reader-1,missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,b", "a/b", "a b", "a?b", "..", "*", "%41", "röle"})
+    void aNameThatIsNoPartOfAPathIsLookedUpAmongAllRoles(String name) {
+        server.answers(200, "{\"superuser\":{},\"" + name + "\":{}}");
+
+        assertThat(security.roles(List.of(name)).asOptional().orElseThrow()).containsOnlyKeys(name);
+        assertThat(server.sent())
+                .singleElement()
+                .asString()
+                .startsWith("GET /_security/role")
+                .doesNotContain("role/");
+    }
+
+    @Test
+    void tooManyNamesAreLookedUpAmongAllRoles() {
+        server.answers(200, "{\"superuser\":{},\"role-499\":{}}");
+        List<String> names = LongStream.range(0, 500).mapToObj(i -> "role-" + i).toList();
+
+        assertThat(security.roles(names).asOptional().orElseThrow()).containsOnlyKeys("role-499");
+        assertThat(server.sent()).singleElement().asString().doesNotContain("role/");
     }
 
     @Test
@@ -93,7 +131,8 @@ class HttpSecurityTest {
                 {"superuser":{"cluster":["all"]},
                  "fields":{"transient_metadata":{"unlicensed_features":["fls"],"enabled":false}}}""");
 
-        Map<String, SecurityApi.Role> roles = security.roles().asOptional().orElseThrow();
+        Map<String, SecurityApi.Role> roles =
+                security.roles(List.of("superuser", "fields")).asOptional().orElseThrow();
 
         assertThat(roles.get("superuser").licensed()).isTrue();
         assertThat(roles.get("fields").licensed()).isFalse();
@@ -240,7 +279,7 @@ class HttpSecurityTest {
 
         assertThat(List.<Reply<?>>of(
                         security.logIn(server.endpoint("node"), OWNER),
-                        security.roles(),
+                        security.roles(List.of("a")),
                         security.createKey(OWNER, MARK),
                         security.keys(QUERY),
                         security.invalidate(List.of("a"))))

@@ -185,10 +185,11 @@ final class FakeSecurity implements SecurityApi {
     }
 
     @Override
-    public Reply<Map<String, Role>> roles() {
+    public Reply<Map<String, Role>> roles(List<String> names) {
         return any(
                 "roles",
                 node -> Reply.answer(apiRoles.entrySet().stream()
+                        .filter(role -> names.contains(role.getKey()))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
                                 role -> new Role(role.getValue(), !unlicensed.contains(role.getKey()))))));

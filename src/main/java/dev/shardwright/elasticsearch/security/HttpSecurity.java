@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The security API over HTTP. */
 public final class HttpSecurity implements SecurityApi {
@@ -38,6 +40,11 @@ public final class HttpSecurity implements SecurityApi {
             + "api_keys.realm,api_keys.creation";
 
     private static final String INVALIDATE = "/_security/api_key?filter_path=error_count,error_details";
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w.-]{0,255}");
+
+    /** Half of what Elasticsearch accepts as the first line of a request. */
+    private static final int LONGEST_NAME_LIST = 2048;
 
     private final ClusterClient client;
     private Target target;
@@ -111,11 +118,19 @@ public final class HttpSecurity implements SecurityApi {
                 .collect(Collectors.toUnmodifiableSet())));
     }
 
+    /**
+     * All roles are many kilobytes, so they are only requested if the names do not fit into a path. With the name of a
+     * built-in role, the status is 200 although the others may not exist.
+     */
     @Override
-    public Reply<Map<String, Role>> roles() {
-        return client.ask(Request.getMap("/_security/role", JsonNode.class, roles -> {
+    public Reply<Map<String, Role>> roles(List<String> names) {
+        String list =
+                Stream.concat(Stream.of("superuser"), names.stream()).distinct().collect(Collectors.joining(","));
+        boolean fits = list.length() <= LONGEST_NAME_LIST && names.stream().allMatch(PLAIN_NAME.asMatchPredicate());
+        return client.ask(Request.getMap("/_security/role" + (fits ? "/" + list : ""), JsonNode.class, roles -> {
             MalformedAnswerException.require(roles.containsKey("superuser"), "the built-in roles are missing");
             return roles.entrySet().stream()
+                    .filter(role -> names.contains(role.getKey()))
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, role -> role(role.getValue())));
         }));
     }

@@ -22,8 +22,8 @@ public interface SecurityApi extends AutoCloseable {
     /** The serial numbers of the certificates that one node has, in lower-case hexadecimal without leading zeros. */
     Reply<Set<String>> certificates(Endpoint node);
 
-    /** Each built-in role and each role of the API, by name. Those of roles.yml are not included. */
-    Reply<Map<String, Role>> roles();
+    /** The roles with these names that are built in or of the API. Those of roles.yml are not included. */
+    Reply<Map<String, Role>> roles(List<String> names);
 
     /** Creates an API key with the privileges that its owner has now. Returns it when {@link #keys} lists it. */
     Reply<Outcome<Authentication.ApiKey>> createKey(Authentication.Basic owner, KeyMark mark);
