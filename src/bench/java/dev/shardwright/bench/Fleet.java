@@ -36,7 +36,7 @@ final class Fleet implements AutoCloseable {
     private static final int RESOURCES_PER_CLUSTER = 4;
 
     /** Enough to keep the processors busy, and so few that no cluster passes a time limit of the operator. */
-    private static final int CREATED_AT_ONCE = 50;
+    private static final int CREATED_AT_ONCE = 25;
 
     private static final int CONNECTIONS = 4;
 

@@ -48,7 +48,7 @@ public class HeapTrim {
         checks.cancel(false);
     }
 
-    /** Starts a full collection if the heap has grown by about a tenth. It takes half a second with 1,000 clusters. */
+    /** Starts a full collection if the heap has grown by about a tenth. It takes about a second with 1,000 clusters. */
     public void check() {
         if (committed.getAsLong() > kept * GROWN + SLACK) {
             collect.run();
