@@ -1,6 +1,7 @@
 package dev.shardwright.operator;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.shardwright.elasticsearch.network.ConnectingLimit;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.json.ClientJson;
 import dev.shardwright.kubernetes.reconcile.ReconcileQueue;
@@ -92,7 +93,7 @@ public class OperatorBeans {
     @Produces
     @Singleton
     Metrics metrics(MeterRegistry registry, RunningReconciles reconciles) {
-        return new AggregatedMetrics(
-                List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), reconciles, new ReconcileQueue()));
+        ReconcileQueue queue = new ReconcileQueue(ConnectingLimit.USUAL::awaitEarlierRequests);
+        return new AggregatedMetrics(List.of(MicrometerMetrics.withoutPerResourceMetrics(registry), reconciles, queue));
     }
 }

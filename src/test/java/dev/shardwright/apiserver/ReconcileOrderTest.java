@@ -61,7 +61,7 @@ class ReconcileOrderTest {
     private final Operator operator = new Operator(o -> o.withKubernetesClient(client)
             .withCloseClientOnStop(false)
             .withConcurrentReconciliationThreads(1)
-            .withMetrics(new AggregatedMetrics(List.of(reconciles, new ReconcileQueue(), updates))));
+            .withMetrics(new AggregatedMetrics(List.of(reconciles, new ReconcileQueue(() -> {}), updates))));
 
     static final class Recording implements Reconciler<ElasticCluster> {
         final List<String> order = new CopyOnWriteArrayList<>();

@@ -139,7 +139,7 @@ final class RunningOperator implements AutoCloseable {
                                 }
                             }
                         },
-                        new ReconcileQueue()))));
+                        new ReconcileQueue(() -> {})))));
         register(ElasticCluster.class, reconciler);
         register(SnapshotRepository.class, repositories);
         register(Snapshot.class, snapshots);

@@ -128,19 +128,26 @@ public final class ClusterClient {
         }
         Connections connections = now.connections().orElseThrow();
         try {
-            return only.isPresent()
-                    ? ask(now, connections, only.get(), request, limits.of(request.kind()))
-                    : askOneAfterTheOther(now, connections, request);
+            Endpoint first = only.orElseGet(() -> preferred(now.target(), connections));
+            // The time limit begins with the turn.
+            Reply<T> reply = connections.inTurn(
+                    first,
+                    () -> only.isPresent()
+                            ? ask(now, connections, first, request, limits.of(request.kind()))
+                            : askOneAfterTheOther(now, connections, first, request));
+            connections.timedOut(reply instanceof Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT);
+            return reply;
         } finally {
             connections.closeIdle();
             connections.release();
         }
     }
 
-    private <T> Reply<T> askOneAfterTheOther(State now, Connections connections, Request<T> request) {
+    private <T> Reply<T> askOneAfterTheOther(
+            State now, Connections connections, Endpoint preferred, Request<T> request) {
         long end = System.nanoTime() + limits.of(request.kind()).toNanos();
         List<Endpoint> endpoints = now.target().endpoints();
-        int first = Math.max(0, preferred(connections).map(endpoints::indexOf).orElse(0));
+        int first = endpoints.indexOf(preferred);
         int attempts = Math.min(ATTEMPTS, endpoints.size());
         for (int attempt = 1; ; attempt++) {
             int index = (first + attempt - 1) % endpoints.size();
@@ -191,8 +198,11 @@ public final class ClusterClient {
         return Duration.ofNanos(Math.max(1, end - System.nanoTime()));
     }
 
-    private synchronized Optional<Endpoint> preferred(Connections connections) {
-        return afterFailure.or(connections::lastAnswered);
+    private synchronized Endpoint preferred(Target target, Connections connections) {
+        return afterFailure
+                .or(connections::lastAnswered)
+                .filter(target.endpoints()::contains)
+                .orElse(target.endpoints().getFirst());
     }
 
     private synchronized void answered(Endpoint endpoint) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
@@ -57,6 +58,7 @@ public final class Connections {
     private int users = 1; // the one that opened them
 
     private volatile Optional<Endpoint> lastAnswered = Optional.empty();
+    private volatile boolean timedOut;
 
     /** @param domain that of the pods of one cluster */
     private record Sharing(String domain, boolean tls, Trust trust, Duration longest) {
@@ -179,6 +181,26 @@ public final class Connections {
 
     public void answered(Endpoint node) {
         lastAnswered = Optional.of(node);
+    }
+
+    /** Records whether the last request has passed a time limit. */
+    public void timedOut(boolean didTimeOut) {
+        timedOut = didTimeOut;
+    }
+
+    /** Sends a request at once if a connection to the node is free, and otherwise within a {@link ConnectingLimit}. */
+    public <T> T inTurn(Endpoint node, Supplier<T> request) {
+        if (hasFreeConnection(node)) {
+            return request.get();
+        }
+        return (timedOut ? ConnectingLimit.AFTER_TIMEOUT : ConnectingLimit.USUAL).inTurn(request);
+    }
+
+    private boolean hasFreeConnection(Endpoint node) {
+        pool.closeExpired();
+        return pool.getRoutes().stream()
+                .filter(route -> route.getTargetHost().getHostName().equalsIgnoreCase(node.hostName()))
+                .anyMatch(route -> pool.getStats(route).getAvailable() > 0);
     }
 
     /** Begins a use. The result is false when the connections are closed. */

@@ -30,6 +30,7 @@ public final class ReconcileQueue implements Metrics {
     /** The framework reports a reconcile immediately before the same thread submits its task. */
     private static final ThreadLocal<Submission> NEXT = new ThreadLocal<>();
 
+    private final Runnable beforeUnchanged;
     private volatile Threads threads;
 
     private record Key(Object controller, ResourceID resource) {
@@ -40,6 +41,15 @@ public final class ReconcileQueue implements Metrics {
 
     private record Submission(Key key, Precedence precedence) {}
 
+    /**
+     * Creates a queue for the controllers that are registered later.
+     *
+     * @param beforeUnchanged runs before the first reconcile of each resource that seems unchanged, and may wait
+     */
+    public ReconcileQueue(Runnable beforeUnchanged) {
+        this.beforeUnchanged = beforeUnchanged;
+    }
+
     /** The Quarkus extension has no setting for the executor, so it is replaced before the first controller starts. */
     @Override
     public synchronized void controllerRegistered(Controller<? extends HasMetadata> controller) {
@@ -47,7 +57,7 @@ public final class ReconcileQueue implements Metrics {
             return;
         }
         ConfigurationService settings = controller.getConfiguration().getConfigurationService();
-        threads = new Threads(settings.concurrentReconciliationThreads());
+        threads = new Threads(settings.concurrentReconciliationThreads(), beforeUnchanged);
         ExecutorServiceManager executors = settings.getExecutorServiceManager();
         executors.stop(Duration.ZERO);
         executors.start(ConfigurationService.newOverriddenConfigurationService(
@@ -81,9 +91,9 @@ public final class ReconcileQueue implements Metrics {
     private static final class Threads extends ThreadPoolExecutor {
         private final WaitingReconciles waiting;
 
-        Threads(int count) {
+        Threads(int count, Runnable beforeUnchanged) {
             super(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
-            waiting = new WaitingReconciles(super::execute, count);
+            waiting = new WaitingReconciles(super::execute, count, beforeUnchanged);
         }
 
         @Override

@@ -21,6 +21,7 @@ final class WaitingReconciles {
     private final Map<Precedence, Line> lines = new EnumMap<>(Precedence.class);
     private final Map<Object, Waiting> byResource = new HashMap<>();
     private final Executor threads;
+    private final Runnable beforeUnchanged;
     private int freeThreads;
     private int freeForUnchanged = THREADS_FOR_UNCHANGED;
 
@@ -31,8 +32,14 @@ final class WaitingReconciles {
         int overtakers;
     }
 
-    /** @param count how many reconciles may run at the same time */
-    WaitingReconciles(Executor threads, int count) {
+    /**
+     * Creates an empty queue.
+     *
+     * @param count how many reconciles may run at the same time
+     * @param beforeUnchanged returns when there is room for the work that a first reconcile causes
+     */
+    WaitingReconciles(Executor threads, int count, Runnable beforeUnchanged) {
+        this.beforeUnchanged = beforeUnchanged;
         this.threads = threads;
         this.freeThreads = count;
         for (Precedence precedence : Precedence.values()) {
@@ -88,6 +95,9 @@ final class WaitingReconciles {
         changeFreeThreads(next, -1);
         threads.execute(() -> {
             try {
+                if (next.precedence().seemsUnchanged()) {
+                    beforeUnchanged.run();
+                }
                 next.reconcile().run();
             } finally {
                 ended(next);

@@ -15,7 +15,7 @@ class WaitingReconcilesTest {
 
     @Test
     void resourcesThatSeemUnchangedLeaveThreadsFreeForAChange() {
-        WaitingReconciles waiting = new WaitingReconciles(started::add, 8);
+        WaitingReconciles waiting = new WaitingReconciles(started::add, 8, () -> {});
         IntStream.range(0, 20).forEach(i -> add(waiting, "cluster " + i, Precedence.UNCHANGED_CLUSTER));
         assertThat(started).hasSize(WaitingReconciles.THREADS_FOR_UNCHANGED);
 
@@ -28,8 +28,20 @@ class WaitingReconcilesTest {
     }
 
     @Test
+    void onlyResourcesThatSeemUnchangedWaitForRoom() {
+        WaitingReconciles waiting = new WaitingReconciles(started::add, 1, () -> order.add("waits"));
+        add(waiting, "change", Precedence.CHANGE);
+        add(waiting, "event", Precedence.WORK);
+        add(waiting, "cluster", Precedence.UNCHANGED_CLUSTER);
+
+        runAll();
+
+        assertThat(order).containsExactly("change", "event", "waits", "cluster");
+    }
+
+    @Test
     void nothingStarvesBehindChanges() {
-        WaitingReconciles waiting = new WaitingReconciles(started::add, 1);
+        WaitingReconciles waiting = new WaitingReconciles(started::add, 1, () -> {});
         IntStream.range(0, 100).forEach(i -> add(waiting, "change " + i, Precedence.CHANGE));
         add(waiting, "user", Precedence.UNCHANGED);
         add(waiting, "cluster", Precedence.UNCHANGED_CLUSTER);
@@ -43,7 +55,7 @@ class WaitingReconcilesTest {
 
     @Test
     void anEventDoesNotPutAChangeBack() {
-        WaitingReconciles waiting = new WaitingReconciles(started::add, 1);
+        WaitingReconciles waiting = new WaitingReconciles(started::add, 1, () -> {});
         add(waiting, "running", Precedence.WORK);
         add(waiting, "event", Precedence.WORK);
         add(waiting, "change", Precedence.CHANGE);
