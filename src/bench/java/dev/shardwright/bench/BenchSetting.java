@@ -12,7 +12,9 @@ enum BenchSetting {
     ECK_PAIRS("bench.pairs", 5),
     /** Pairs of runs in the section content, with and without the operator. The property sets both numbers. */
     PAIRS("bench.pairs", 2),
-    /** Seconds for which idle green clusters are measured. */
+    /** Seconds for which an idle fleet is measured. */
+    FLEET_IDLE("bench.fleet-idle", 60),
+    /** Seconds for which one idle green cluster is measured. */
     GREEN_IDLE("bench.green-idle", 120),
     /** Seconds without a write after which clusters count as settled. */
     QUIET("bench.quiet", 30),

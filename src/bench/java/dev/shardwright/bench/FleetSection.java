@@ -72,7 +72,7 @@ final class FleetSection implements Section {
         RequestCounts verifiedBefore = fleet.received(Asked.VERIFICATION);
         double cpuBefore = process.cpu();
         Instant from = Instant.now();
-        Pause.of("idle", BenchSetting.GREEN_IDLE.seconds());
+        Pause.of("idle", BenchSetting.FLEET_IDLE.seconds());
         Instant to = Instant.now();
         double minutes = FastWaiting.seconds(from, to) / 60;
         double cpu = process.cpu() - cpuBefore;
