@@ -15,13 +15,12 @@ final class Sections {
                 new EckSection(),
                 new StartSection(),
                 new ShardsSection(),
-                new ZonesSection(),
                 new PreviewSection());
     }
 
-    /** These are too long for every run. */
+    /** With these, a run would take more than 75 minutes. */
     private static List<Section> onlyByName() {
-        return List.of(new ContentSection(), new WatchingSection());
+        return List.of(new ZonesSection(), new ContentSection(), new WatchingSection());
     }
 
     private static Stream<Section> all() {

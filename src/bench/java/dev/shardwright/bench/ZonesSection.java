@@ -51,6 +51,8 @@ final class ZonesSection implements Section {
             zones = hosts;
             manifest = SimulatedClusters.manifest()
                     .put("/placement", "{zoneKey: " + SimulatedZones.KEY + "}")
+                    // The simulation has no trial pod, and the operator would wait a minute for it.
+                    .put("/update", "{trial: Never}")
                     .putInPool("data", "replicas", "" + DATA_NODES);
             cluster = namespace.apply(manifest);
             Waiting.until(
