@@ -104,7 +104,7 @@ class HttpSecurityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a,b", "a/b", "a b", "a?b", "..", "*", "%41", "röle"})
+    @ValueSource(strings = {"a,b", "a/b", "a b", "a?b", "..", "*", "%41", "röle", "_system"})
     void aNameThatIsNoPartOfAPathIsLookedUpAmongAllRoles(String name) {
         server.answers(200, "{\"superuser\":{},\"" + name + "\":{}}");
 

@@ -41,7 +41,8 @@ public final class HttpSecurity implements SecurityApi {
 
     private static final String INVALIDATE = "/_security/api_key?filter_path=error_count,error_details";
 
-    private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w.-]{0,255}");
+    /** Internal roles begin with an underscore. In version 7, a request that names one of them fails as a whole. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,255}");
 
     /** Half of what Elasticsearch accepts as the first line of a request. */
     private static final int LONGEST_NAME_LIST = 2048;
