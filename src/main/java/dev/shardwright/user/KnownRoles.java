@@ -20,7 +20,11 @@ record KnownRoles(Optional<Map<String, InFile>> inFile, Set<String> dropped, Map
 
     /** Whether it is known of each of these roles whether it exists. */
     boolean covers(List<String> roles) {
-        return inFile.isPresent() && roles.stream().allMatch(role -> isInFile(role) || inApi.containsKey(role));
+        return inFile.isPresent() && roles.stream().allMatch(this::isInFileOrAnswered);
+    }
+
+    boolean isInFileOrAnswered(String role) {
+        return isInFile(role) || inApi.containsKey(role);
     }
 
     /** The roles among these that are known not to exist, or to be disabled by the license. */

@@ -88,10 +88,7 @@ final class RoleCatalog {
         boolean expecting = used.stream()
                 .anyMatch(
                         role -> !known.isInFile(role) && known.ofApi(role).isEmpty() && !isOverdue(List.of(role), now));
-        boolean hasNewRole = failure.isEmpty()
-                && used.stream()
-                        .anyMatch(
-                                role -> !known.isInFile(role) && !known.inApi().containsKey(role));
+        boolean hasNewRole = failure.isEmpty() && !used.stream().allMatch(known::isInFileOrAnswered);
         boolean isDue = hasNewRole || !now.isBefore(asked.plus(expecting ? EXPECTING : IDLE));
         if (isDue && !used.stream().allMatch(known::isInFile)) {
             asked = now;
