@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets only a few requests open a connection at the same time. A TLS handshake needs ten times the processor time of a
+ * Lets only a few requests open a connection at the same time. A TLS handshake needs far more processor time than a
  * request. Hundreds of them together would all pass their time limits, and healthy clusters would seem not to answer.
  */
 public final class ConnectingLimit {
