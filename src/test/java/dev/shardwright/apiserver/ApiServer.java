@@ -91,7 +91,7 @@ public final class ApiServer {
         Runtime.getRuntime().addShutdownHook(new Thread(server::stop));
         Files.writeString(kubeconfig, server.getKubeConfigYaml());
         address = startProxy();
-        client = client("shardwright-tests");
+        client = sharedClient();
         auditLog = new AuditLog(log, client::raw);
         installCrds();
     }
@@ -108,7 +108,7 @@ public final class ApiServer {
 
     /** A new client with all rights. The user agent identifies its requests in the audit log. The caller closes it. */
     public KubernetesClient client(String userAgent) {
-        return build(userAgent, null);
+        return build(config(userAgent));
     }
 
     /** A client with the rights that our manifests grant to a service account. The caller closes it. */
@@ -118,16 +118,31 @@ public final class ApiServer {
 
     /** A client with the rights of a service account and with this user agent. The caller closes it. */
     KubernetesClient clientAs(String namespace, String serviceAccount, String userAgent) {
-        return build(userAgent, user(namespace, serviceAccount));
+        Config config = config(userAgent);
+        config.setImpersonateUsername(user(namespace, serviceAccount));
+        return build(config);
     }
 
-    /** A client that deserializes resources as the operator's client does. All clients share Jackson's type caches. */
-    private KubernetesClient build(String userAgent, String user) {
+    /**
+     * The client that all tests use at the same time. It opens a connection for each request: when fabric8 retries after
+     * status 429 or 5xx, it closes the connection of that answer, even if a request of another test uses it by then.
+     */
+    private KubernetesClient sharedClient() {
+        Config config = config("shardwright-tests");
+        config.setCustomHeaders(Map.of("Connection", "close"));
+        return build(config);
+    }
+
+    private Config config(String userAgent) {
         Config config = Config.empty();
         config.setMasterUrl(address);
         config.setUserAgent(userAgent);
-        config.setImpersonateUsername(user);
         config.setRequestTimeout((int) TIMEOUT.toMillis());
+        return config;
+    }
+
+    /** A client that deserializes resources as the operator's client does. All clients share Jackson's type caches. */
+    private static KubernetesClient build(Config config) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(SERIALIZATION)

@@ -1,9 +1,19 @@
 package dev.shardwright.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the features of {@link ApiServer} that other tests rely on. */
@@ -32,6 +42,46 @@ class ApiServerTest {
         assertThat(server.auditLog().since(mark, "someone/1.0"))
                 .filteredOn(AuditLog.Call::isWrite)
                 .hasSize(1);
+    }
+
+    @Test
+    void aRetriedRequestDoesNotBreakTheRequestsOfOtherTests() {
+        KubernetesClient shared = server.client();
+        String namespace = server.newNamespace();
+        KubernetesClient retriesOnce = shared.newClient(
+                        new RequestConfigBuilder(shared.getConfiguration().getRequestConfig())
+                                .withRequestRetryBackoffInterval(1)
+                                .withRequestRetryBackoffLimit(1)
+                                .build())
+                .adapt(KubernetesClient.class);
+        retriesOnce
+                .resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("x")
+                        .withNamespace(namespace)
+                        .endMetadata()
+                        .build())
+                .create();
+        String unknownField = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\nunknown: 1\n";
+
+        Runnable failsAndReads = () -> IntStream.range(0, 20).forEach(round -> {
+            assertThatThrownBy(() -> retriesOnce
+                            .configMaps()
+                            .inNamespace(namespace)
+                            .withName("x")
+                            .patch(PatchContext.of(PatchType.SERVER_SIDE_APPLY), unknownField))
+                    .isInstanceOfSatisfying(KubernetesClientException.class, error -> assertThat(error.getCode())
+                            .as("%s", error.getCause())
+                            .isEqualTo(500));
+            assertThat(shared.namespaces().withName(namespace).get()).isNotNull();
+        });
+
+        try (ExecutorService tests = Executors.newCachedThreadPool()) {
+            Stream.generate(() -> CompletableFuture.runAsync(failsAndReads, tests))
+                    .limit(8)
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     @Test
