@@ -16,7 +16,6 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +78,7 @@ class BackupsOutliveResourcesTest {
 
         KINDS.forEach(kind ->
                 namespace.client().resources(kind).inNamespace(namespace.name()).delete());
-        Waiting.until("everything gone", DELETION_TIMEOUT, () -> left(resources), () -> left(resources)
+        resources.awaitDeletion("everything gone", DELETION_TIMEOUT, () -> left(resources), () -> left(resources)
                 .equals("0 left"));
 
         assertThat(api.get("/_snapshot/backups/_all").findValuesAsText("snapshot"))

@@ -88,11 +88,7 @@ class DeletionOrderTest {
                         SOON,
                         () -> resources.state(kind, "es", ""),
                         () -> resources.find(kind, "es").stream().allMatch(CustomResource::isMarkedForDeletion));
-                Waiting.until(
-                        kind.getSimpleName() + " gone",
-                        DELETION_TIMEOUT,
-                        () -> resources.state(kind, "es", ""),
-                        () -> resources.find(kind, "es").isEmpty());
+                resources.awaitGone(kind, "es", DELETION_TIMEOUT);
             });
         } else {
             order.forEach(kind -> resources.delete(kind, "es", DELETION_TIMEOUT));

@@ -105,7 +105,7 @@ public final class Operator {
     public synchronized void killAndAwaitNext() {
         awaitLeader();
         kill();
-        lease().delete();
+        lease(client).delete();
         awaitLeader();
     }
 
@@ -121,14 +121,18 @@ public final class Operator {
     }
 
     private Optional<Pod> leaseHolder(List<Pod> pods) {
-        return Optional.ofNullable(lease().get())
-                .map(lease -> lease.getSpec().getHolderIdentity())
-                .flatMap(holder -> pods.stream()
-                        .filter(pod -> holder.startsWith(Pods.name(pod)))
-                        .findFirst());
+        return leaderIdentity(client).flatMap(holder -> pods.stream()
+                .filter(pod -> holder.startsWith(Pods.name(pod)))
+                .findFirst());
     }
 
-    private Resource<Lease> lease() {
+    /** The name under which the leader holds the lease. */
+    static Optional<String> leaderIdentity(KubernetesClient client) {
+        return Optional.ofNullable(lease(client).get())
+                .map(lease -> lease.getSpec().getHolderIdentity());
+    }
+
+    private static Resource<Lease> lease(KubernetesClient client) {
         return client.leases().inNamespace(NAMESPACE).withName(DEPLOYMENT);
     }
 

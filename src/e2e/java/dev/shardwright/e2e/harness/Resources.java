@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The custom resources in one namespace, such as Snapshots and Restores, as a user sees them. */
 public final class Resources {
@@ -52,9 +54,30 @@ public final class Resources {
                 .inNamespace(namespace.name())
                 .withName(name)
                 .delete();
-        Waiting.until(
+        awaitGone(kind, name, atMost);
+    }
+
+    /** Waits until a resource that is being deleted no longer exists. The limit is that of {@link #awaitDeletion}. */
+    public void awaitGone(Class<? extends CustomResource<?, ?>> kind, String name, Duration atMost) {
+        awaitDeletion(
                 kind.getSimpleName() + " " + name + " gone", atMost, () -> state(kind, name, ""), () -> find(kind, name)
                         .isEmpty());
+    }
+
+    /**
+     * Waits for the end of a deletion. The limit applies to each leader: another test can restart the operator, and the
+     * next leader tries a cluster for the whole time again before it gives up.
+     */
+    public void awaitDeletion(String what, Duration atMost, Supplier<String> progress, Callable<Boolean> done) {
+        Optional<String> leader = Operator.leaderIdentity(namespace.client());
+        try {
+            Waiting.until(what, atMost, progress, done);
+        } catch (AssertionError timeout) {
+            if (leader.equals(Operator.leaderIdentity(namespace.client()))) {
+                throw timeout;
+            }
+            awaitDeletion(what, atMost, progress, done);
+        }
     }
 
     /** Waits until a condition has this status and reason, and returns it. */

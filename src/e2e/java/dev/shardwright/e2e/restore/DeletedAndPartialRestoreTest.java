@@ -83,10 +83,7 @@ class DeletedAndPartialRestoreTest {
                 .withName("pruned")
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
-        Waiting.until(
-                "Restore gone", DELETION_TIMEOUT, () -> resources.state(Restore.class, "pruned", ""), () -> resources
-                        .find(Restore.class, "pruned")
-                        .isEmpty());
+        resources.awaitGone(Restore.class, "pruned", DELETION_TIMEOUT);
         assertThat(settings(api, "copy-logs")).isEqualTo("1 null");
 
         held.release();
