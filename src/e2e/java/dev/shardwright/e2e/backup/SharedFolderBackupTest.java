@@ -119,6 +119,12 @@ class SharedFolderBackupTest {
 
         Condition mismatch = resources.await(Restore.class, "tampered", "Succeeded", "False", "CountMismatch", SOON);
         assertThat(mismatch.getMessage()).contains("lost-orders", "4999", "5000");
+        // The result is stored first, and the settings are set back after it.
+        Waiting.until(
+                "the end of the Restore",
+                QUICKLY,
+                () -> resources.state(Restore.class, "tampered", "Succeeded"),
+                () -> resources.get(Restore.class, "tampered").getStatus().finishedAt() != null);
         assertThat(settings(api, "lost-orders")).isEqualTo("1 null");
     }
 

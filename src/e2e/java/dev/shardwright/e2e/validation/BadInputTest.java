@@ -106,7 +106,9 @@ class BadInputTest {
         Cluster fresh = cluster.namespace().cluster("new");
 
         Condition stalled = fresh.awaitStalledMessage("image", Duration.ofMinutes(3));
-        assertImageIsMissing(stalled);
+        assertThat(stalled.getMessage()).contains(MISSING_VERSION);
+        // Stalled is True at once only if a registry answers that the image does not exist.
+        assertThat(stalled.getStatus() + " " + stalled.getReason()).isIn("False PodsPending", "True NodesFailing");
 
         cluster.namespace().apply(manifest);
         fresh.awaitGreen();
@@ -115,22 +117,16 @@ class BadInputTest {
     }
 
     @Test
-    @DisplayName("version without an image, running cluster: at most one node restarts, Stalled reports it, and"
-            + " reverting works")
+    @DisplayName("version without an image, running cluster: the trial fails, no node restarts, and reverting works")
     void imageMissingLater() {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(GOOD.put("/version", MISSING_VERSION));
 
         Condition stalled = cluster.awaitStalledMessage("image", LATER);
-        assertImageIsMissing(stalled);
-        Waiting.during(
-                "no further node restarts",
-                STABLE_PERIOD,
-                cluster::progress,
-                () -> cluster.incarnations().entrySet().stream()
-                                .filter(pod -> !pod.getValue().equals(before.get(pod.getKey())))
-                                .count()
-                        <= 1);
+        assertThat(stalled.getStatus() + " " + stalled.getReason()).isEqualTo("True TrialFailed");
+        assertThat(stalled.getMessage()).contains(MISSING_VERSION);
+        Waiting.during("no node restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()
+                .equals(before));
 
         cluster.namespace().apply(GOOD);
         cluster.awaitGreen();
@@ -147,12 +143,6 @@ class BadInputTest {
                 .hasMessageContaining("at least one pool needs the role master");
         assertThat(ObjectVersions.of(cluster.namespace().cluster("headless")).objects())
                 .isEmpty();
-    }
-
-    /** Stalled is True at once only if a registry answers that the image does not exist. */
-    private static void assertImageIsMissing(Condition stalled) {
-        assertThat(stalled.getMessage()).contains("image", MISSING_VERSION);
-        assertThat(stalled.getStatus() + " " + stalled.getReason()).isIn("False PodsPending", "True NodesFailing");
     }
 
     private static void assertUnchangedUntilFixed(
