@@ -187,6 +187,10 @@ public final class StatusReport {
         List<NodePlan> changing =
                 report.plan().nodes().stream().filter(n -> !n.isDone()).toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
+            if (report.hibernates()) {
+                return reconciling(
+                        report, ConditionReason.ChangesPending, "spec.hibernate is true: the pods are being stopped");
+            }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
                 return reconciling(report, ConditionReason.ChangesPending, volumes.get());

@@ -139,6 +139,20 @@ class PlannedChangeTest {
         assertThat(warnings).isEmpty();
     }
 
+    @Test
+    void hibernationIsNotDoneWhileAPodIsLeft() {
+        next(one());
+        next(one().with("hibernate: true"));
+        assertThat(reconciling()).isEqualTo("True ChangesPending: spec.hibernate is true: the pods are being stopped");
+        next(silent(one().with("hibernate: true").podless("es-all-0"), FailureKind.NO_ENDPOINT));
+        assertThat(reconciling()).startsWith("False Hibernated");
+    }
+
+    private String reconciling() {
+        Condition reconciling = Conditions.find(status.conditions(), "Reconciling").orElseThrow();
+        return reconciling.getStatus() + " " + reconciling.getReason() + ": " + reconciling.getMessage();
+    }
+
     /** Reconciles with the last status, and returns the condition Ready. */
     private String next(Scene scene) {
         List<Condition> before = status == null ? List.of() : status.conditions();
