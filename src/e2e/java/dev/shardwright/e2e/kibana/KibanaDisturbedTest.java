@@ -90,8 +90,7 @@ class KibanaDisturbedTest {
         Map<String, Integer> before = kibana.awaitReady().incarnations();
 
         cluster.namespace().apply(SINGLE.put("/hibernate", "true"));
-        Console.print("  "
-                + kibana.await("Ready", "False", "ElasticsearchUnavailable").getMessage());
+        Console.print("  " + kibana.await("Ready", "False", "ClusterHibernated").getMessage());
         cluster.namespace().apply(SINGLE);
         cluster.awaitGreen();
         kibana.awaitReady();

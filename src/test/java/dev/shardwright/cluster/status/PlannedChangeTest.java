@@ -149,7 +149,8 @@ class PlannedChangeTest {
     }
 
     private String reconciling() {
-        Condition reconciling = Conditions.find(status.conditions(), "Reconciling").orElseThrow();
+        Condition reconciling =
+                Conditions.find(status.conditions(), "Reconciling").orElseThrow();
         return reconciling.getStatus() + " " + reconciling.getReason() + ": " + reconciling.getMessage();
     }
 
