@@ -65,8 +65,8 @@ public final class Resources {
     }
 
     /**
-     * Waits for the end of a deletion. The limit applies to each leader: another test can restart the operator, and the
-     * next leader tries a cluster for the whole time again before it gives up.
+     * Waits for the end of a deletion. The limit starts again if the operator has another leader: a test can restart
+     * the operator, and the new leader starts its own 20 seconds of attempts to undo the changes in Elasticsearch.
      */
     public void awaitDeletion(String what, Duration atMost, Supplier<String> progress, Callable<Boolean> done) {
         Optional<String> leader = Operator.leaderIdentity(namespace.client());
