@@ -43,22 +43,23 @@ class LaggingNodeTest {
         String replica = api.get("/_cat/shards/books?format=json&h=node&s=prirep:desc")
                 .at("/0/node")
                 .asText();
-        api.send("PUT", "/_cluster/settings", """
-                {"persistent": {"cluster.routing.allocation.enable": "new_primaries"}}""");
         Map<String, String> pods = cluster.incarnations();
 
         api.send("PUT", "/lagging-nodes?wait_for_active_shards=0&timeout=1s", """
                 {"settings": {"number_of_shards": 2, "number_of_replicas": 0}}""");
         api.send("DELETE", "/lagging-nodes?timeout=1s", null);
+        // The master assigns the replica again, but a node that lags cannot start it.
         api.send("POST", "/_cluster/reroute?timeout=1s", """
                 {"commands": [{"cancel": {"index": "books", "shard": 0, "node": "%s"}}]}""".formatted(replica));
         JsonNode old = api.get("small-data-0", "/_cluster/state/routing_table");
-        assertThat(old.at("/routing_table/indices").findValuesAsText("state")).containsOnly("STARTED");
+        // Only books: the nodes may have applied a state in which the shards of lagging-nodes are not yet assigned.
+        assertThat(old.at("/routing_table/indices/books").findValuesAsText("state"))
+                .containsExactly("STARTED", "STARTED");
         cluster.namespace().apply(manifest.put("/update/restartTrigger", "now"));
 
         NodePlanStatus waiting =
                 cluster.awaitPlan("a restart that waits", SOON, node -> "ClusterNotHealthy".equals(node.blockedBy()));
-        assertThat(waiting.message()).contains("a replica of books[0]");
+        assertThat(waiting.message()).contains("books[0]");
         assertThat(cluster.incarnations()).isEqualTo(pods);
     }
 }
