@@ -23,7 +23,7 @@ demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and wait
 
 .PHONY: test
 test: test-tools kube browser ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
-	@dev/maven test
+	@dev/maven test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT))
 	@. dev/versions && dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 
 .PHONY: test-kubernetes
