@@ -123,7 +123,7 @@ public final class Planner {
                 bootstrap,
                 PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),
                 nodes,
-                mayAct ? trials : trials.withoutSteps(),
+                mayAct ? trials : trials.postponed(),
                 List.copyOf(actions),
                 List.copyOf(steps),
                 List.copyOf(problems),

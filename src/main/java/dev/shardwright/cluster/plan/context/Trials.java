@@ -86,6 +86,23 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
         return new Trials(List.of(), obsolete);
     }
 
+    /**
+     * Like {@link #withoutSteps}, for a wait that ends by itself. A pod whose result is not stored yet stays, so that
+     * its trial does not start again.
+     */
+    public Trials postponed() {
+        List<String> unstored = all.stream()
+                .flatMap(trial -> trial.step().stream())
+                .filter(Step.Finish.class::isInstance)
+                .map(finish -> ((Step.Finish) finish).after().last().pod())
+                .toList();
+        return new Trials(
+                List.of(),
+                obsolete.stream()
+                        .filter(pod -> !unstored.contains(pod.getMetadata().getUid()))
+                        .toList());
+    }
+
     public List<TrialStatus> toStatus() {
         return all.stream()
                 .filter(trial -> !trial.message().isEmpty())
