@@ -26,7 +26,8 @@ class TrialDuringUpgradeCheckTest {
     private static final String POOL = "data";
     private static final String SPEC = Fixtures.SPEC + "update: {trial: Auto}\n";
     private static final String READY = "{name: elasticsearch, ready: true, state: {running: {}}}";
-    private static final String CRASHED = "{name: elasticsearch, state: {terminated: {exitCode: 1, message: no}}}";
+    private static final String CRASHED = "{name: elasticsearch, state: {terminated: {exitCode: 1,"
+            + " message: 'java.lang.IllegalArgumentException: unknown setting [a]'}}}";
 
     private final World world =
             World.settled(Fixtures.formed(Fixtures.cluster(SPEC))).upgrade(Optional.empty());
