@@ -26,17 +26,12 @@ class CompatibilityTest {
         today = Offer.today(work);
         String release = System.getProperty("compatibility.record");
         if (release != null) {
-            today.record(RELEASES.resolve(release));
+            Releases.RECORDED.add(release, today);
         }
     }
 
     static List<String> releases() throws IOException {
-        try (Stream<Path> folders = Files.list(RELEASES)) {
-            return folders.filter(Files::isDirectory)
-                    .map(folder -> folder.getFileName().toString())
-                    .sorted()
-                    .toList();
-        }
+        return Releases.RECORDED.names();
     }
 
     @ParameterizedTest
@@ -98,7 +93,7 @@ class CompatibilityTest {
                 "folder "
             })
     void removalIsReportedByName(String prefix) throws IOException {
-        Offer release = Offer.read(RELEASES.resolve("5b8961f7"));
+        Offer release = Releases.RECORDED.offer("5b8961f7");
         String name = Stream.concat(release.schemas().names().stream(), release.names().names().stream())
                 .filter(candidate -> candidate.startsWith(prefix))
                 .findFirst()
@@ -115,6 +110,6 @@ class CompatibilityTest {
     }
 
     private static List<String> lostSince(String release) throws IOException {
-        return Offer.read(RELEASES.resolve(release)).lostIn(today);
+        return Releases.RECORDED.offer(release).lostIn(today);
     }
 }

@@ -15,11 +15,6 @@ import java.util.TreeSet;
 final class Inventory {
     private final Map<String, Set<String>> entries = new TreeMap<>();
 
-    /** A missing file is an error: an empty list would accept everything. */
-    static Inventory read(Path file) throws IOException {
-        return parse(Files.readString(file));
-    }
-
     static Inventory parse(String text) {
         Inventory inventory = new Inventory();
         text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(line -> {

@@ -1,5 +1,7 @@
 package dev.shardwright.compatibility;
 
+import java.util.StringJoiner;
+import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.operator.metrics.ExportedMetrics;
 import dev.shardwright.operator.metrics.Monitoring;
@@ -17,13 +19,20 @@ import java.util.stream.Stream;
  * @param names all else
  */
 record Offer(Inventory schemas, Inventory names) {
-    private static final String SCHEMAS = "schemas.txt";
-    private static final String NAMES = "names.txt";
-    private static final String HEADER = "# What this release offers. Do not edit: see docs/compatibility.md.\n";
+    private static final String FIELD = "field ";
 
-    /** Reads the lists of a release. */
-    static Offer read(Path folder) throws IOException {
-        return new Offer(Inventory.read(folder.resolve(SCHEMAS)), Inventory.read(folder.resolve(NAMES)));
+    /** Reads what {@link #lines} returns. */
+    static Offer of(Collection<String> lines) {
+        StringJoiner schemas = new StringJoiner("\n");
+        StringJoiner names = new StringJoiner("\n");
+        for (String line : lines) {
+            if (line.startsWith(FIELD)) {
+                schemas.add(line.substring(FIELD.length()));
+            } else {
+                names.add(line);
+            }
+        }
+        return new Offer(Inventory.parse(schemas.toString()), Inventory.parse(names.toString()));
     }
 
     /** Asks the code and the generated files of this checkout. */
@@ -52,11 +61,8 @@ record Offer(Inventory schemas, Inventory names) {
                 .toList();
     }
 
-    /** Fails if the folder exists: the lists of a release never change. */
-    void record(Path folder) throws IOException {
-        Files.createDirectory(folder);
-        Files.writeString(folder.resolve(SCHEMAS), HEADER + schemas.text());
-        Files.writeString(folder.resolve(NAMES), HEADER + names.text());
+    List<String> lines() {
+        return Stream.concat(names.text().lines(), schemas.text().lines().map(FIELD::concat)).toList();
     }
 
     static void addKind(Inventory names, JsonNode crd) {
