@@ -3,6 +3,7 @@ package dev.shardwright.operator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.elasticsearch.network.ConnectingLimit;
 import dev.shardwright.kubernetes.OperatorSettings;
+import dev.shardwright.kubernetes.client.ApiServerConnections;
 import dev.shardwright.kubernetes.json.ClientJson;
 import dev.shardwright.kubernetes.reconcile.ReconcileQueue;
 import dev.shardwright.kubernetes.reconcile.RunningReconciles;
@@ -71,6 +72,7 @@ public class OperatorBeans {
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(serialization)
                 .withConfig(config)
+                .withHttpClientFactory(new ApiServerConnections(config))
                 .build();
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.shardwright.kubernetes.client.ApiServerConnections;
 import dev.shardwright.kubernetes.json.ClientJson;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
@@ -91,7 +92,7 @@ public final class ApiServer {
         Runtime.getRuntime().addShutdownHook(new Thread(server::stop));
         Files.writeString(kubeconfig, server.getKubeConfigYaml());
         address = startProxy();
-        client = sharedClient();
+        client = client("shardwright-tests");
         auditLog = new AuditLog(log, client::raw);
         installCrds();
     }
@@ -123,16 +124,6 @@ public final class ApiServer {
         return build(config);
     }
 
-    /**
-     * The client that all tests use at the same time. It opens a connection for each request: when fabric8 retries after
-     * status 429 or 5xx, it closes the connection of that answer, even if a request of another test uses it by then.
-     */
-    private KubernetesClient sharedClient() {
-        Config config = config("shardwright-tests");
-        config.setCustomHeaders(Map.of("Connection", "close"));
-        return build(config);
-    }
-
     private Config config(String userAgent) {
         Config config = Config.empty();
         config.setMasterUrl(address);
@@ -141,10 +132,11 @@ public final class ApiServer {
         return config;
     }
 
-    /** A client that deserializes resources as the operator's client does. All clients share Jackson's type caches. */
+    /** A client that connects and deserializes as the operator's client does. All clients share Jackson's type caches. */
     private static KubernetesClient build(Config config) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
+                .withHttpClientFactory(new ApiServerConnections(config))
                 .withKubernetesSerialization(SERIALIZATION)
                 .build();
     }

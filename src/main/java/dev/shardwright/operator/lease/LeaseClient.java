@@ -1,5 +1,6 @@
 package dev.shardwright.operator.lease;
 
+import dev.shardwright.kubernetes.client.ApiServerConnections;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -10,15 +11,13 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Sends the requests for the operator's lease over its own connections, with its own network thread.
  *
- * <p>A client parses watch events and lists on its network threads. After thousands of changes, they are busy for many
+ * <p>A client receives watch events and parses lists on its network threads. After thousands of changes, they are busy for many
  * seconds. A renewal of the lease would wait behind them, and the operator would exit.
  */
 public final class LeaseClient implements AutoCloseable {
@@ -39,11 +38,7 @@ public final class LeaseClient implements AutoCloseable {
                 // The client's own retries have growing pauses, which can be longer than the lease is valid.
                 .withRequestRetryBackoffLimit(0)
                 .build();
-        network = Vertx.vertx(new VertxOptions()
-                .setEventLoopPoolSize(1)
-                .setUseDaemonThread(true)
-                .setFileSystemOptions(
-                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+        network = ApiServerConnections.network(1);
         client = new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(shared.getKubernetesSerialization())
