@@ -25,6 +25,6 @@ begin_results_page() {
 | default storage class | $(default_storage_classes | paste -sd ';' -) |
 | Elasticsearch | ${ELASTICSEARCH_VERSIONS// /, } (${E2E_ELASTICSEARCH_IMAGE:-test} images) |
 | operator | ${image##*/} |
-| tests | commit $(git -C "$ROOT" describe --always --dirty 2>/dev/null || echo unknown) |
+| tests | commit $("$DEV/commit") |
 X
 }

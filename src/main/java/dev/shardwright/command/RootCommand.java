@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.convert.InvalidManifestException;
+import dev.shardwright.version.Build;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -26,12 +28,16 @@ public final class RootCommand {
     @Mixin
     HelpOption help;
 
+    @Option(names = "--version", versionHelp = true, description = "show the version and the commit")
+    boolean version;
+
     private RootCommand() {}
 
     /** Runs the command in the arguments, and returns its exit code. */
     public static int run(List<String> arguments, Terminal terminal) {
-        return new CommandLine(new RootCommand())
-                .addSubcommand(PlanCommand.spec(terminal))
+        CommandLine root = new CommandLine(new RootCommand());
+        root.getCommandSpec().version(Build.CURRENT.text());
+        return root.addSubcommand(PlanCommand.spec(terminal))
                 .addSubcommand(new ConvertCommand(terminal))
                 .addSubcommand(new TakeoverCommand(terminal))
                 .addSubcommand(new PreviewCommand(terminal))

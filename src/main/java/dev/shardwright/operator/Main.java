@@ -4,11 +4,13 @@ import dev.shardwright.command.RootCommand;
 import dev.shardwright.command.Terminal;
 import dev.shardwright.elasticsearch.network.HttpProxies;
 import dev.shardwright.kubernetes.ClusterDomain;
+import dev.shardwright.version.Build;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts the operator, or runs a command. */
 @QuarkusMain
@@ -28,6 +30,7 @@ public final class Main {
     private static void start() {
         // Quarkus sets this only after its first use of a logger. Some libraries would then ignore the log format.
         System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
+        LoggerFactory.getLogger(Main.class).info(Build.CURRENT.text());
         try {
             HttpProxies.of(System.getenv(), ClusterDomain.current().name()).install();
         } catch (IllegalArgumentException e) {

@@ -27,6 +27,14 @@ class RootCommandTest {
     }
 
     @Test
+    void versionNamesTheReleaseAndTheCommit() {
+        CommandRun run = CommandRun.of("--version");
+
+        assertThat(run.output()).matches("Shardwright \\d+\\.\\d+\\.\\d+\\S*, commit [\\w-]+\\R");
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @Test
     void helpListsTheCommands() {
         CommandRun run = CommandRun.of("--help");
 

@@ -34,6 +34,7 @@ public final class ProcessMetrics {
     @SuppressWarnings("deprecation") // Quarkus uses this registry, too
     public static String text() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new BuildInfo().bindTo(registry);
         Metrics metrics = new OperatorBeans().metrics(registry, new RunningReconciles());
         try (KubernetesClient offline = new KubernetesClientBuilder().build()) {
             new Operator(o -> o.withKubernetesClient(offline).withMetrics(metrics)).register(new Idle());

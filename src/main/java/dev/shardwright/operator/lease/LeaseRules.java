@@ -1,5 +1,6 @@
 package dev.shardwright.operator.lease;
 
+import dev.shardwright.version.Build;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
@@ -12,6 +13,8 @@ import java.util.Objects;
 
 /** Who may take the lease, and what it contains afterwards. The electors of client-go and fabric8 use the same fields. */
 final class LeaseRules {
+    private static final String BUILD = "shardwright.dev/build";
+
     private LeaseRules() {}
 
     /**
@@ -57,6 +60,10 @@ final class LeaseRules {
     static Lease taken(Lease lease, String identity, Instant now, Duration valid) {
         Integer transitions = lease.getSpec() == null ? null : lease.getSpec().getLeaseTransitions();
         return new LeaseBuilder(lease)
+                .editOrNewMetadata()
+                // It has the identity, because an earlier release that takes the lease leaves the annotation as it is.
+                .addToAnnotations(BUILD, identity + ": " + Build.CURRENT.text())
+                .endMetadata()
                 .withNewSpec()
                 .withHolderIdentity(identity)
                 .withLeaseDurationSeconds((int) valid.toSeconds())
