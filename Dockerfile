@@ -4,13 +4,14 @@ WORKDIR /src
 COPY pom.xml .
 COPY src src
 COPY deploy/crds deploy/crds
+# The build has no .git, so it needs --build-arg COMMIT="$(dev/commit)".
+ARG COMMIT=unknown
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn -q -B package -Dmaven.test.skip=true -Dquarkus.package.jar.type=uber-jar \
+    mvn -q -B package -Dmaven.test.skip=true -Dquarkus.package.jar.type=uber-jar -Dcommit="$COMMIT" \
     && mv target/shardwright-*-runner.jar /shardwright.jar \
-    && java src/main/docker/SlimJar.java /shardwright.jar \
     && javac -d /training src/main/docker/Training.java
 
-FROM eclipse-temurin:25-jre
+FROM eclipse-temurin:25-jre-noble
 COPY --from=build /shardwright.jar /src/src/main/docker/jvm.options /app/
 # A start, which leaves the classes that it loads in a cache for the starts to come.
 RUN --mount=type=bind,from=build,source=/training,target=/training \

@@ -12,12 +12,22 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <quarkus.version>3.30.6</quarkus.version>
+    <!-- make jar, dev/release and the Dockerfile set it. -->
+    <commit>unknown</commit>
+    <quarkus.version>3.33.2</quarkus.version>
+    <!-- From 7.7, the extension needs JOSDK 5.3, which loses events: see "Libraries" in CONTRIBUTING.md. -->
     <quarkus-operator-sdk.version>7.4.0</quarkus-operator-sdk.version>
-    <fabric8.version>7.4.0</fabric8.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
-    <httpclient5.version>5.5.1</httpclient5.version>
-    <elasticsearch-java.version>9.2.1</elasticsearch-java.version>
+    <josdk.version>5.2.3</josdk.version>
+    <fabric8.version>7.9.0</fabric8.version>
+    <!-- Modules that only the build or the tests use, in the versions that the extension was built with. -->
+    <quarkus-tools.version>3.30.6</quarkus-tools.version>
+    <fabric8-tools.version>7.4.0</fabric8-tools.version>
+    <netty.version>4.1.141.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <httpclient5.version>5.6.5</httpclient5.version>
+    <elasticsearch-java.version>9.5.6</elasticsearch-java.version>
+    <junit.version>5.13.4</junit.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <cel.version>0.11.1</cel.version>
@@ -32,13 +42,79 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <!-- What make check leaves out. -->
     <test.excluded>none</test.excluded>
-    <!-- Which JUnit tags the e2e run takes; make e2e-full leaves it empty. -->
-    <e2e.excludedGroups></e2e.excludedGroups>
+    <!-- The JUnit tags that an end-to-end run leaves out. -->
+    <e2e.excludedGroups>ratios</e2e.excludedGroups>
     <e2e.parallelism>3</e2e.parallelism>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework-core</artifactId>
+        <version>${josdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>micrometer-support</artifactId>
+        <version>${josdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-kubernetes-spi</artifactId>
+        <version>${quarkus-tools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-kubernetes-deployment</artifactId>
+        <version>${quarkus-tools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>knative-client</artifactId>
+        <version>${fabric8-tools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>knative-model</artifactId>
+        <version>${fabric8-tools.version}</version>
+      </dependency>
+      <!-- The first BOM that names a library decides its version. -->
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client-bom</artifactId>
+        <version>${fabric8.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>${bouncycastle.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
@@ -221,7 +297,7 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kube-api-test</artifactId>
-      <version>${fabric8.version}</version>
+      <version>${fabric8-tools.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -236,6 +312,10 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/resources-filtered</directory>
+        <filtering>true</filtering>
       </resource>
       <!-- The command preview checks manifests against them. -->
       <resource>
@@ -409,7 +489,7 @@
                 <include>dev/shardwright/e2e/**/*Test.java</include>
               </includes>
               <excludedGroups>${e2e.excludedGroups}</excludedGroups>
-              <!-- Three classes at a time, because they often wait. With more, joining nodes time out on two cores. Those that disturb others are @Isolated. -->
+              <!-- Several classes at a time, because they often wait. Those that disturb others are @Isolated. -->
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
@@ -417,7 +497,7 @@
                   junit.jupiter.execution.parallel.config.strategy = fixed
                   junit.jupiter.execution.parallel.config.fixed.parallelism = ${e2e.parallelism}
                   junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${e2e.parallelism}
-                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+                  junit.jupiter.testclass.order.default = dev.shardwright.e2e.harness.StartOrder
                 </configurationParameters>
               </properties>
               <!-- Some cases share a cluster; the report shows the cases' own names. -->

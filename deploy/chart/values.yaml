@@ -50,7 +50,7 @@ admissionPolicy:
 #   - {name: CONTAINER_REGISTRY, value: registry.example.org/mirror}
 extraEnv: []
 
-# These are merged with the operator's own: requests of 50m CPU and 192Mi, a limit of 512Mi, and a restricted security context.
+# These are merged with the operator's own: requests of 50m CPU and 256Mi, a limit of 1Gi, and a restricted security context.
 resources: {}
 podSecurityContext: {}
 securityContext: {}

@@ -48,12 +48,8 @@ operator_app() {
   cp "$1" "$2/app/shardwright.jar"
   cp "$OPERATOR_IMAGE_FILES/jvm.options" "$2/app/"
   [ -z "${OPERATOR_JVM_FLAGS+set}" ] || echo "$OPERATOR_JVM_FLAGS" >"$2/app/jvm.options"
-  if jdk 25 >/dev/null; then
-    "$(jdk 25)/bin/java" -XX:TieredStopAtLevel=1 "$OPERATOR_IMAGE_FILES/SlimJar.java" "$2/app/shardwright.jar"
-  else
-    # An older Java lacks some of these options, and with them the cache of classes.
-    echo -XX:+IgnoreUnrecognizedVMOptions >>"$2/app/jvm.options"
-  fi
+  # An older Java lacks some of these options, and with them the cache of classes.
+  jdk 25 >/dev/null || echo -XX:+IgnoreUnrecognizedVMOptions >>"$2/app/jvm.options"
   touch -d @0 "$2"/app/*
   chown -R 0:0 "$2"
   chmod -R u=rwX,go=rX "$2"

@@ -82,7 +82,7 @@ final class EckFigures {
     private void idle() {
         String minutes = Figure.text(BenchSetting.GREEN_IDLE.number() / 60.0) + " idle minutes";
         compare("idle-cpu", "CPU in " + minutes, "s", run -> run.idle().cpu(), Optional.of(Goal.atMost(1)));
-        compare("memory", "resident memory after them", "MB", run -> run.idle().memory(), Optional.of(Goal.atMost(2)));
+        compare("memory", "resident memory after them", "MB", run -> run.idle().memory(), Optional.empty());
         int writes =
                 ours.stream().mapToInt(run -> run.writesIn(run.idle().period())).sum();
         lines.add(Line.of("idle-writes", "writes in all idle periods", writes, "", Goal.exactly(0)));

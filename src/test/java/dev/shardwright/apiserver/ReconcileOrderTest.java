@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -142,6 +143,16 @@ class ReconcileOrderTest {
         assertThat(ControllerStop.stop(operator, reconciles, LONG)).isTrue();
         operator.stop();
         assertThat(reconciler.order).hasSize(1);
+    }
+
+    @Test
+    void aTaskThatTheFrameworkHasNotReportedStillRuns() {
+        start();
+        reconciler.goOn.complete(null);
+        Executor threads =
+                operator.getConfigurationService().getExecutorServiceManager().reconcileExecutorService();
+
+        assertThat(CompletableFuture.runAsync(() -> {}, threads)).succeedsWithin(LONG);
     }
 
     private void start() {

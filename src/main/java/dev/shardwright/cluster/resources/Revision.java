@@ -6,7 +6,6 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.kubernetes.json.DeferredProperties;
 import dev.shardwright.kubernetes.pods.TemplateOverlay;
 import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -24,7 +23,7 @@ import java.util.stream.Collectors;
  * does not allow changes of the data in a ControllerRevision, and the roles admin and edit may not write any.
  */
 public record Revision(String hash, PodTemplateSpec template) {
-    private static final ObjectMapper JSON = new ObjectMapper().registerModule(DeferredProperties.module());
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * The revision for the spec and this generation of secure settings: the stored one, or else a new one.

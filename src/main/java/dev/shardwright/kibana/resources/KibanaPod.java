@@ -11,7 +11,7 @@ import dev.shardwright.kubernetes.pods.UserContainers;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
@@ -225,7 +225,10 @@ final class KibanaPod {
         volumes.add(new VolumeBuilder(secret("config", KibanaNames.config(name)))
                 .editSecret()
                 .withItems(files(inputs.connection()).stream()
-                        .map(file -> new KeyToPath(key(revision, file), null, file))
+                        .map(file -> new KeyToPathBuilder()
+                                .withKey(key(revision, file))
+                                .withPath(file)
+                                .build())
                         .toList())
                 .endSecret()
                 .build());

@@ -57,11 +57,10 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
         return version.getUid() == null ? resource : (R) RESOURCES.of(version, resource);
     }
 
-    /** The object without managed fields, in a compact form that cannot be changed. */
+    /** The object without managed fields. */
     public static <R extends HasMetadata> R trimmed(R object) {
         // ClientJson does not read managed fields. This also frees their empty list.
         object.getMetadata().setManagedFields(List.of());
-        Compaction.apply(object);
         return object;
     }
 }

@@ -46,7 +46,6 @@ public final class ClientJson {
         mapper.configOverride(ObjectMeta.class)
                 .setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties("managedFields"));
         mapper.registerModule(new SimpleModule("shardwright").setDeserializerModifier(new Modifier()));
-        mapper.registerModule(DeferredProperties.module());
     }
 
     /** The serialization for a client that Quarkus does not create. */

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The object of a watch event, still as text. The client reads an event before it looks at the kind that the watch is
- * for, and then converts the object to that kind. For a custom resource it would make five copies, on its network thread.
+ * for, and then converts the object to that kind. For a custom resource it would make five copies.
  * With this class, the conversion is the only time that the object is read.
  */
 final class WatchedObject implements HasMetadata {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.kubernetes.Quantities;
-import dev.shardwright.kubernetes.json.DeferredProperties;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -27,7 +26,7 @@ import java.util.stream.StreamSupport;
  * set. Affinity rules, tolerations and similar lists are appended. All other values are replaced.
  */
 public final class TemplateOverlay {
-    private static final ObjectMapper JSON = new ObjectMapper().registerModule(DeferredProperties.module());
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     static {
         // A key without a value in YAML, such as "initContainers:", is an empty list.

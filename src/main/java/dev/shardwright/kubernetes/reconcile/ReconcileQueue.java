@@ -13,18 +13,22 @@ import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceAc
 import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceEvent;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Orders the reconciles of all kinds by their {@link Precedence}. After a start, the framework submits every resource, and
  * its own executor would put a change behind all of them. Only its metrics say for which resource a task or an event is.
  */
 public final class ReconcileQueue implements Metrics {
+    private static final Logger LOG = LoggerFactory.getLogger(ReconcileQueue.class);
+
     /** The resources that were submitted before. Each later reconcile has an event or a timer as its cause. */
     private final Set<Key> submitted = ConcurrentHashMap.newKeySet();
     /** The framework reports a reconcile immediately before the same thread submits its task. */
@@ -90,6 +94,7 @@ public final class ReconcileQueue implements Metrics {
 
     private static final class Threads extends ThreadPoolExecutor {
         private final WaitingReconciles waiting;
+        private final AtomicBoolean warned = new AtomicBoolean();
 
         Threads(int count, Runnable beforeUnchanged) {
             super(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
@@ -98,8 +103,16 @@ public final class ReconcileQueue implements Metrics {
 
         @Override
         public void execute(Runnable reconcile) {
-            Submission submission = Objects.requireNonNull(NEXT.get(), "the framework has not reported this reconcile");
+            Submission submission = NEXT.get();
             NEXT.remove();
+            if (submission == null) {
+                if (!warned.getAndSet(true)) {
+                    LOG.warn(
+                            "the framework has not reported a reconcile, so such reconciles start in the order of their arrival");
+                }
+                waiting.add(reconcile, Precedence.WORK, reconcile);
+                return;
+            }
             waiting.add(submission.key(), submission.precedence(), reconcile);
         }
 

@@ -2,7 +2,9 @@ package dev.shardwright.kubernetes.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.ThreadMXBean;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.content.ClusterContent;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -10,7 +12,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,7 +76,31 @@ class WatchedObjectTest {
         assertThat(forTheEvent).isLessThan(2 * forTheSpec);
     }
 
+    /** The class depends on the order of the client's calls, which must be worth it. */
+    @Test
+    void anEventOfAClusterAllocatesLessThanWithTheClientAlone() throws IOException {
+        ElasticCluster cluster =
+                json.unmarshal(Files.readString(Path.of("samples/quickstart.yaml")), ElasticCluster.class);
+        cluster.getMetadata().setResourceVersion("7");
+        String event = event("MODIFIED", json.asJson(cluster));
+        ObjectMapper mapper = new ObjectMapper();
+        ClientJson.configure(mapper);
+        KubernetesSerialization plain = new KubernetesSerialization(mapper, true);
+        assertThat(read(plain, event, ElasticCluster.class).getSpec())
+                .isEqualTo(read(event, ElasticCluster.class).getSpec());
+
+        long with = allocatedBy(() -> read(event, ElasticCluster.class));
+        long without = allocatedBy(() -> read(plain, event, ElasticCluster.class));
+
+        System.out.printf("bytes for an event: %d, and %d with the client alone%n", with, without);
+        assertThat((double) with / without).isLessThanOrEqualTo(0.95);
+    }
+
     private <T> T read(String event, Class<T> kind) {
+        return read(json, event, kind);
+    }
+
+    private static <T> T read(KubernetesSerialization json, String event, Class<T> kind) {
         Object object = json.unmarshal(event, WatchEvent.class).getObject();
         return kind.isInstance(object) ? kind.cast(object) : json.convertValue(object, kind);
     }
