@@ -1,12 +1,8 @@
-# The operator as the end-to-end tests need it: with the rights of every feature that asks for more than deploy/manifests.
+# The operator for the end-to-end tests. It has the default permissions: a test that needs another one grants it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../../deploy/manifests
-  - ../../../deploy/zones
-  - ../../../deploy/drill-clusters
-  - ../../../deploy/adopt-orphans
-  - ../../../deploy/lost-volumes
 patches:
   # Tests keep all processors busy. With its usual share of them, the operator would need a minute for each restart.
   - target: {kind: Deployment}

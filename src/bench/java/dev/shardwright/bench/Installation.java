@@ -109,7 +109,7 @@ final class Installation implements AutoCloseable {
 
     /** The requests that the operator sent to the API server in this period. */
     Requests requests(Instant from, Instant to) {
-        return audit().of(Operator.USER, from, to);
+        return audit().of(operator().user(), from, to);
     }
 
     /** Runs a command on the host. Fails if the command fails. */

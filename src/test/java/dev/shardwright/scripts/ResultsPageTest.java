@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.shardwright.e2e.harness.ClassResults;
 import dev.shardwright.e2e.harness.ResultsPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,19 @@ class ResultsPageTest {
                 .content()
                 .contains("8 failed", "/api/v1/pods", "KubernetesClientException")
                 .doesNotContain("hidden", "10.1.2.3", "x7Kq");
+    }
+
+    @Test
+    void eachClassIsStoredWithItsFailuresAlsoOutsideItsTests(@TempDir Path folder) {
+        run(new ClassResults(folder), Cases.class, BrokenStart.class, BrokenEnd.class, Leaks.class);
+
+        assertThat(folder.resolve("Cases.json"))
+                .content()
+                .contains("\"passed\":1", "\"skipped\":[\"needs three hosts\"]", "\"failed\"");
+        assertThat(folder.resolve("BrokenStart.json")).hasContent("{\"failed\":[\"no cluster\"]}");
+        assertThat(folder.resolve("BrokenEnd.json"))
+                .hasContent("{\"passed\":1,\"failed\":[\"IllegalStateException\"]}");
+        assertThat(folder.resolve("Leaks.json")).content().doesNotContain("hidden");
     }
 
     private void run(TestExecutionListener observer, Class<?>... classes) {

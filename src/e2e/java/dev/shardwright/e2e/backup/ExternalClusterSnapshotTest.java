@@ -12,6 +12,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -24,13 +25,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Takes a snapshot of an external cluster to an S3 server. */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 7)
-@Isolated("kills the operator")
 @DisplayName("External cluster to S3")
 class ExternalClusterSnapshotTest {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -18,6 +18,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.KeystoreReload;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two managed clusters share one bucket: one writes snapshots to it, and the other only reads them. */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
 @Order(EndToEnd.LONGEST + 4)
 @DisplayName("Managed clusters and S3")
@@ -78,7 +80,7 @@ class SharedBucketTest {
         resources = new Resources(namespace);
         s3 = server.bucket(BUCKET);
         namespace.apply(s3.keys().credentials(KEYS));
-        KeystoreReload.allowed(operator.awaitReady(), namespace.client(), () -> {
+        KeystoreReload.allowed(operator.awaitReady(), namespace, () -> {
             resources.apply("SnapshotRepository", WRITER, repository("mixed", false));
             resources.apply("SnapshotRepository", READER, repository("single", true));
             writing = namespace.apply(ClusterManifest.load("mixed"));

@@ -16,6 +16,7 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.HeldRestores;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -26,13 +27,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Snapshots and restores of a managed cluster, with a folder that its nodes share. */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
 @Tag("full")
-@Isolated("stops the operator")
 @DisplayName("Managed cluster, shared folder")
 class SharedFolderBackupTest {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Sampler;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -22,13 +23,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** If the operator is killed at any time while a cluster forms, exactly one cluster forms and becomes green. */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 2)
-@Isolated("kills the operator")
 @DisplayName("Operator killed while the cluster forms")
 class OperatorKilledWhileFormingTest {
     private static final int KILLS = 10;

@@ -59,18 +59,18 @@ class QuickstartTest {
     @DisplayName("quickstart: green, 5/5, one UUID, at most 40 writes")
     void quickstart(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
-        withOperator(namespaces, audit);
+        withOperator(namespaces, audit, operator);
         checkWrites(figures, "");
     }
 
     @Test
-    @Tag("full")
+    @Tag(EndToEnd.RATIOS)
     @DisplayName("quickstart, three runs: green, 5/5, one UUID, at most 40 writes, at most 1.15 times as long as"
             + " without the operator")
     void threeRuns(TestNamespaces namespaces, AuditLog audit, Figures figures, Operator operator) {
         operator.awaitReady();
         for (int run = 0; run < 3; run++) {
-            pair(namespaces, audit);
+            pair(namespaces, audit, operator);
         }
         checkWrites(figures, "-three-runs");
         figures.record("by-hand-seconds-to-green", byHand);
@@ -94,17 +94,17 @@ class QuickstartTest {
     }
 
     /** Runs both variants once. The order alternates, because the second one benefits from warm caches. */
-    private void pair(TestNamespaces namespaces, AuditLog audit) {
+    private void pair(TestNamespaces namespaces, AuditLog audit, Operator operator) {
         if (withOperator.size() % 2 == 0) {
             byHand(namespaces);
-            withOperator(namespaces, audit);
+            withOperator(namespaces, audit, operator);
         } else {
-            withOperator(namespaces, audit);
+            withOperator(namespaces, audit, operator);
             byHand(namespaces);
         }
     }
 
-    private void withOperator(TestNamespaces namespaces, AuditLog audit) {
+    private void withOperator(TestNamespaces namespaces, AuditLog audit, Operator operator) {
         TestNamespace namespace = namespaces.open("quick");
         Instant began = Instant.now();
         Cluster cluster = namespace.apply(SAMPLE);
@@ -124,7 +124,7 @@ class QuickstartTest {
                         .sorted()
                         .toList());
         if (audit.available()) {
-            Requests made = audit.of(Operator.USER, began, Instant.now())
+            Requests made = audit.of(operator.user(), began, Instant.now())
                     .in(namespace.name())
                     .writes();
             Console.print("  " + made + ", of these events: " + made.events().size());

@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -17,15 +18,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A running cluster must have room for the shards of a lost node. The test lowers the watermark, because it cannot fill
  * the disks of the host.
  */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
-@Isolated("restarts the operator")
 @Tag("full")
 @DisplayName("Capacity at risk")
 class CapacityAtRiskTest {

@@ -12,7 +12,9 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -43,9 +45,10 @@ class CombinationsTest {
     @MethodSource("table")
     @DisplayName("each kind works with")
     void eachKindWorks(Combination row, TestNamespaces namespaces, Operator operator) {
-        operator.requirePermission("drill-clusters").awaitReady();
+        TestNamespace namespace = namespaces.open("combination");
+        new Permissions(operator.awaitReady(), namespace).grant("drill-clusters");
         KibanaResource.provideImages(AVAILABLE.newest());
-        Cluster cluster = Clusters.create(namespaces.open("combination"), row);
+        Cluster cluster = Clusters.create(namespace, row);
         ClusterManifest manifest = ClusterManifest.of(cluster);
         Shop shop = new Shop(cluster, row);
 

@@ -15,6 +15,7 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.ElasticsearchVersions;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One story on one node of each major version. The test image has only a stand-in for the API of ILM. */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Tag("full")
 @DisplayName("ClusterContent")

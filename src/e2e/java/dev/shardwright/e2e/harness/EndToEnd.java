@@ -28,4 +28,7 @@ public @interface EndToEnd {
 
     /** The tag of a test that counts requests or compares times, so that namespaces of earlier tests must be gone. */
     String MEASURES = "measures";
+
+    /** The tag of a long test that compares times. Only make bench runs it. */
+    String RATIOS = "ratios";
 }

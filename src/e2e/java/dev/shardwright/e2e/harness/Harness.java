@@ -3,6 +3,7 @@ package dev.shardwright.e2e.harness;
 import dev.shardwright.witness.Witness;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Set;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 /** Provides the parameters of tests, writes diagnostics when a test fails, and cleans up afterwards. */
 final class Harness
         implements BeforeAllCallback,
+                AfterAllCallback,
                 BeforeEachCallback,
                 AfterTestExecutionCallback,
                 ParameterResolver,
@@ -32,8 +34,21 @@ final class Harness
             KubernetesClient.class);
 
     @Override
-    public void beforeAll(ExtensionContext context) {
+    public void beforeAll(ExtensionContext context) throws InterruptedException {
+        Class<?> test = context.getRequiredTestClass();
+        // JUnit closes what is stored in the reverse order, so the namespaces of the class are deleted before this.
+        context.getStore(STORE).put(ClassRun.class, suite(context).enter(test));
         beginThread(context);
+        if (Suite.getsCopyOfOperator(test)) {
+            run(context).installOperator(test);
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (run(context) != null) {
+            context.publishReportEntry(run(context).costs());
+        }
     }
 
     @Override
@@ -52,6 +67,7 @@ final class Harness
     }
 
     private static void beginThread(ExtensionContext context) {
+        run(context).useInThisThread();
         Console.begin(context.getRequiredTestClass());
         Claims.begin(
                 new Witness(environment(context).client(), Console::print),
@@ -74,7 +90,7 @@ final class Harness
             return environment.shared();
         }
         if (type == Operator.class) {
-            return environment.operator();
+            return run(context).operator();
         }
         if (type == AuditLog.class) {
             return environment.audit();
@@ -107,19 +123,15 @@ final class Harness
     }
 
     private static TestEnvironment environment(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(STORE)
-                .getOrComputeIfAbsent(TestEnvironment.class, k -> begin(), TestEnvironment.class);
+        return suite(context).environment();
     }
 
-    /** Deletes old test namespaces only on the local Kubernetes, where all runs are processes of this machine. */
-    private static TestEnvironment begin() {
-        TestEnvironment environment = new TestEnvironment();
-        if (LocalKubernetes.isTarget()) {
-            TestNamespace.sweep(environment.client());
-            ReadyPodsFirst.start(environment.client());
-        }
-        return environment;
+    private static Suite suite(ExtensionContext context) {
+        return context.getRoot().getStore(STORE).getOrComputeIfAbsent(Suite.class, k -> new Suite(), Suite.class);
+    }
+
+    private static ClassRun run(ExtensionContext context) {
+        return context.getStore(STORE).get(ClassRun.class, ClassRun.class);
     }
 
     /** The namespaces of the test, or those of its class if a {@code @BeforeAll} method requested them. */
@@ -127,14 +139,14 @@ final class Harness
         return context.getStore(STORE)
                 .getOrComputeIfAbsent(
                         TestNamespaces.class,
-                        k -> new TestNamespaces(environment(context).client()),
+                        k -> new TestNamespaces(environment(context).client(), run(context)::open),
                         TestNamespaces.class);
     }
 
     private static void dump(ExtensionContext context, Throwable failure) {
         if (!(failure instanceof org.opentest4j.TestAbortedException)) {
             TestEnvironment environment = environment(context);
-            new Diagnostics(environment.client(), environment.operator())
+            new Diagnostics(environment.client(), run(context).operator())
                     .dump(context.getDisplayName(), failure, environment.open());
         }
     }

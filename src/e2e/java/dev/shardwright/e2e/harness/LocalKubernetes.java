@@ -88,6 +88,13 @@ public final class LocalKubernetes {
         load("operator", jar.toString(), image);
     }
 
+    /** Builds the operator of an earlier commit, loads it onto every node, and returns the name of its image. */
+    public String loadRelease(String commit) {
+        String image = "ghcr.io/shardwright/shardwright:" + commit;
+        load("release", commit, image);
+        return image;
+    }
+
     /**
      * Loads an image of dev/images that has the name of an official one onto the nodes of a Kubernetes of dev/. In a run
      * with the official images, and on any other Kubernetes, the nodes pull the official one.

@@ -36,7 +36,7 @@ public final class Metrics {
         try (LocalPortForward forward = namespace
                 .client()
                 .pods()
-                .inNamespace(Operator.NAMESPACE)
+                .inNamespace(operator.namespace())
                 .withName(Pods.name(operator.leader().orElseThrow()))
                 .portForward(PORT)) {
             URI uri = URI.create("http://localhost:" + forward.getLocalPort() + "/metrics");

@@ -17,11 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * The Deployment of the operator. Tests that run at the same time restart it one after the other. All tests must
- * tolerate a restart of a few seconds, or be {@code @Isolated}.
+ * tolerate a restart of a few seconds, or have their {@link OwnOperator}.
  */
 public final class Operator {
     /** dev/e2e-existing sets the variable to the namespace of an operator that was already installed. */
@@ -29,18 +28,26 @@ public final class Operator {
             Objects.requireNonNullElse(System.getenv("E2E_OPERATOR_NAMESPACE"), "shardwright-system");
 
     public static final String CONTAINER = "operator";
-    /** The operator's user name in the audit log of the API server. */
-    public static final String USER = "system:serviceaccount:" + NAMESPACE + ":shardwright-operator";
-
-    private static final String DEPLOYMENT = "shardwright-operator";
+    static final String NAME = "shardwright-operator";
     private static final Duration START = Duration.ofMinutes(3);
 
     private final KubernetesClient client;
     private final Hosts hosts;
+    private final String namespace;
 
-    Operator(KubernetesClient client, Hosts hosts) {
+    Operator(KubernetesClient client, Hosts hosts, String namespace) {
         this.client = client;
         this.hosts = hosts;
+        this.namespace = namespace;
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    /** The operator's user name in the audit log of the API server. */
+    public String user() {
+        return "system:serviceaccount:" + namespace + ":" + NAME;
     }
 
     /** The operator's pods, except those that are terminating. */
@@ -53,7 +60,7 @@ public final class Operator {
     private List<Pod> allPods() {
         Deployment deployment = deployment().require();
         return client.pods()
-                .inNamespace(NAMESPACE)
+                .inNamespace(namespace)
                 .withLabels(deployment.getSpec().getSelector().getMatchLabels())
                 .list()
                 .getItems();
@@ -92,7 +99,7 @@ public final class Operator {
         crash(pod);
         try {
             client.pods()
-                    .inNamespace(NAMESPACE)
+                    .inNamespace(namespace)
                     .withName(Pods.name(pod))
                     .withGracePeriod(0)
                     .delete();
@@ -105,7 +112,7 @@ public final class Operator {
     public synchronized void killAndAwaitNext() {
         awaitLeader();
         kill();
-        lease(client).delete();
+        lease().delete();
         awaitLeader();
     }
 
@@ -121,19 +128,18 @@ public final class Operator {
     }
 
     private Optional<Pod> leaseHolder(List<Pod> pods) {
-        return leaderIdentity(client).flatMap(holder -> pods.stream()
+        return leaderIdentity().flatMap(holder -> pods.stream()
                 .filter(pod -> holder.startsWith(Pods.name(pod)))
                 .findFirst());
     }
 
     /** The name under which the leader holds the lease. */
-    static Optional<String> leaderIdentity(KubernetesClient client) {
-        return Optional.ofNullable(lease(client).get())
-                .map(lease -> lease.getSpec().getHolderIdentity());
+    Optional<String> leaderIdentity() {
+        return Optional.ofNullable(lease().get()).map(lease -> lease.getSpec().getHolderIdentity());
     }
 
-    private static Resource<Lease> lease(KubernetesClient client) {
-        return client.leases().inNamespace(NAMESPACE).withName(DEPLOYMENT);
+    private Resource<Lease> lease() {
+        return client.leases().inNamespace(namespace).withName(NAME);
     }
 
     private Optional<Pod> podToKill() {
@@ -219,21 +225,13 @@ public final class Operator {
         return pods();
     }
 
-    /** Skips the test unless the optional permission in this folder of deploy/ is installed. */
-    public Operator requirePermission(String folder) {
-        Assumptions.assumeTrue(
-                client.rbac().clusterRoles().withName("shardwright-" + folder).get() != null,
-                "needs the optional permission deploy/" + folder);
-        return this;
-    }
-
     /** The last lines of the log of each pod. */
     public String log(int lines) {
         StringBuilder result = new StringBuilder();
         for (Pod pod : pods()) {
             result.append("--- ").append(Pods.name(pod)).append('\n');
             result.append(client.pods()
-                    .inNamespace(NAMESPACE)
+                    .inNamespace(namespace)
                     .withName(Pods.name(pod))
                     .tailingLines(lines)
                     .getLog());
@@ -242,6 +240,6 @@ public final class Operator {
     }
 
     private RollableScalableResource<Deployment> deployment() {
-        return client.apps().deployments().inNamespace(NAMESPACE).withName(DEPLOYMENT);
+        return client.apps().deployments().inNamespace(namespace).withName(NAME);
     }
 }

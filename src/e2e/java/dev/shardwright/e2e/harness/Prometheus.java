@@ -39,7 +39,7 @@ public final class Prometheus implements AutoCloseable {
         this.operator = namespace
                 .client()
                 .pods()
-                .inNamespace(Operator.NAMESPACE)
+                .inNamespace(operator.namespace())
                 .withName(Pods.name(operator.leader().orElseThrow()))
                 .portForward(OPERATOR_PORT);
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -1,7 +1,6 @@
 package dev.shardwright.e2e.harness;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.File;
@@ -16,13 +15,6 @@ import java.util.stream.Stream;
  */
 final class ReadyPodsFirst implements ResourceEventHandler<Pod> {
     private static final File CGROUP_V1 = new File("/sys/fs/cgroup/cpu");
-
-    private ReadyPodsFirst() {}
-
-    /** Runs until the client is closed. */
-    static void start(KubernetesClient client) {
-        client.pods().inAnyNamespace().inform(new ReadyPodsFirst());
-    }
 
     @Override
     public void onAdd(Pod pod) {

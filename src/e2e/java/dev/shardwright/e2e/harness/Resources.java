@@ -69,15 +69,20 @@ public final class Resources {
      * the operator, and the new leader starts its own 20 seconds of attempts to undo the changes in Elasticsearch.
      */
     public void awaitDeletion(String what, Duration atMost, Supplier<String> progress, Callable<Boolean> done) {
-        Optional<String> leader = Operator.leaderIdentity(namespace.client());
+        Optional<String> leader = leader();
         try {
             Waiting.until(what, atMost, progress, done);
         } catch (AssertionError timeout) {
-            if (leader.equals(Operator.leaderIdentity(namespace.client()))) {
+            if (leader.equals(leader())) {
                 throw timeout;
             }
             awaitDeletion(what, atMost, progress, done);
         }
+    }
+
+    private static Optional<String> leader() {
+        Optional<ClassRun> run = ClassRun.current();
+        return run.isPresent() ? run.get().operator().leaderIdentity() : Optional.empty();
     }
 
     /** Waits until a condition has this status and reason, and returns it. */

@@ -100,7 +100,7 @@ public final class ResultsPage implements TestExecutionListener {
         }
     }
 
-    private static String reason(Throwable cause) {
+    static String reason(Throwable cause) {
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return message.replaceFirst("^Assumption failed: ", "");
     }

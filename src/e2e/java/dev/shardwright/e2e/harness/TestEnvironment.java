@@ -26,7 +26,7 @@ public final class TestEnvironment implements AutoCloseable {
             .withKubernetesSerialization(ClientJson.serialization())
             .build();
     private final Hosts hosts = new Hosts(client);
-    private final Operator operator = new Operator(client, hosts);
+    private final Operator operator = new Operator(client, hosts, Operator.NAMESPACE);
     private final AuditLog audit = AuditLog.ofRun();
     private final Figures figures = new Figures();
     private final LocalKubernetes local = new LocalKubernetes();
@@ -62,7 +62,7 @@ public final class TestEnvironment implements AutoCloseable {
 
     /** The caller must close the result. */
     public TestNamespaces namespaces() {
-        return new TestNamespaces(client);
+        return new TestNamespaces(client, prefix -> TestNamespace.create(client, prefix));
     }
 
     /** The namespaces that tests have open now. */

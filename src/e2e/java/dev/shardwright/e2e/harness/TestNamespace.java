@@ -18,7 +18,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -45,8 +49,12 @@ public final class TestNamespace implements AutoCloseable {
     }
 
     static TestNamespace create(KubernetesClient client, String prefix) {
+        return createNamed(client, newName(prefix));
+    }
+
+    static String newName(String prefix) {
         String suffix = Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36 * 36), 36);
-        return createNamed(client, TestRun.namespace("e2e-" + prefix + "-" + suffix));
+        return TestRun.namespace("e2e-" + prefix + "-" + suffix);
     }
 
     static TestNamespace createNamed(KubernetesClient client, String name) {
@@ -139,6 +147,14 @@ public final class TestNamespace implements AutoCloseable {
         return read(yaml).stream().map(this::apply).toList();
     }
 
+    List<HasMetadata> read(Path file) {
+        try {
+            return read(Files.readString(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     List<HasMetadata> read(String yaml) {
         return client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
@@ -158,7 +174,19 @@ public final class TestNamespace implements AutoCloseable {
         boolean clusterWide = "Namespace".equals(item.getKind());
         var resource = client.resource(forImage(item));
         var placed = clusterWide ? resource : resource.inNamespace(namespace == null ? name : namespace);
+        Optional<ClassRun> run = ClassRun.current();
+        if (run.isPresent() && "ElasticCluster".equals(item.getKind()) && placed.get() == null) {
+            run.get().awaitRoom(name, nodes(item));
+        }
         return placed.fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
+    }
+
+    private static int nodes(HasMetadata cluster) {
+        JsonNode pools = Serialization.unmarshal(Serialization.asJson(cluster), JsonNode.class)
+                .at("/spec/nodePools");
+        return pools.valueStream()
+                .mapToInt(pool -> pool.path("replicas").asInt())
+                .sum();
     }
 
     private static HasMetadata forImage(HasMetadata item) {
@@ -214,21 +242,30 @@ public final class TestNamespace implements AutoCloseable {
     @Override
     public void close() {
         delete();
-        if (DELETED.remove(this)) {
-            Waiting.until(
-                    "namespace " + name + " gone",
-                    REMOVAL,
-                    this::pods,
-                    () -> client.namespaces().withName(name).get() == null);
+        if (DELETED.contains(this)) {
+            awaitGone();
+        }
+    }
+
+    /** Waits for the end of its deletion. A namespace of this name that is not being deleted is a new one. */
+    void awaitGone() {
+        try {
+            Waiting.until("namespace " + name + " gone", REMOVAL, this::pods, () -> {
+                Namespace found = client.namespaces().withName(name).get();
+                return found == null || !found.isMarkedForDeletion();
+            });
+        } finally {
+            // A namespace that stays fails its own class, and no later one.
+            DELETED.removeIf(deleted -> deleted.name.equals(name));
         }
     }
 
     /** Waits until all deleted namespaces are gone. Until then, the operator can write to remove its finalizers. */
     static void awaitDeleted() {
-        DELETED.forEach(TestNamespace::close);
+        DELETED.forEach(TestNamespace::awaitGone);
     }
 
-    /** Deletes it, and waits only until its pods are gone. The run fails at its end if the namespace still exists. */
+    /** Deletes it, and waits only until its pods are gone. The class fails at its end if the namespace still exists. */
     public void delete() {
         if (!OPEN.remove(this)) {
             return;

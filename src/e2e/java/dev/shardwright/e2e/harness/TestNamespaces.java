@@ -3,19 +3,22 @@ package dev.shardwright.e2e.harness;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Creates the namespaces of a test, and deletes them when the test ends. */
 public final class TestNamespaces implements AutoCloseable {
     private final KubernetesClient client;
+    private final Function<String, TestNamespace> create;
     private final List<TestNamespace> namespaces = new ArrayList<>();
 
-    TestNamespaces(KubernetesClient client) {
+    TestNamespaces(KubernetesClient client, Function<String, TestNamespace> create) {
+        this.create = create;
         this.client = client;
     }
 
-    /** Creates a namespace with this prefix in its name. */
+    /** Creates a namespace with this prefix in its name. With {@link OwnOperator}, the name is that of the class. */
     public TestNamespace open(String prefix) {
-        return keep(TestNamespace.create(client, prefix));
+        return keep(create.apply(prefix));
     }
 
     /** Creates a namespace for a cluster of this source. A real ECK manages only the one that it was started for. */

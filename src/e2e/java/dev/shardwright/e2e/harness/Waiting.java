@@ -37,6 +37,7 @@ public final class Waiting {
     /** Asserts that the condition stays true for this time. */
     public static void during(String what, Duration time, Supplier<String> progress, Callable<Boolean> holds) {
         Reporter reporter = new Reporter(what, progress);
+        ClassRun.current().ifPresent(run -> run.waited(time));
         Instant end = Instant.now().plus(time);
         Awaitility.await(what)
                 .atMost(time.plusMinutes(1))

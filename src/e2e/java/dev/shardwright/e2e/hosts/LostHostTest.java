@@ -13,8 +13,10 @@ import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.SharedCluster;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,7 +51,11 @@ class LostHostTest {
         // It would lose volumes too.
         shared.discard();
         String operatorHost = Pods.host(operator.awaitReady().pods().getFirst());
-        Cluster cluster = namespaces.open("lost-host").apply(HEALING).awaitGreen();
+        TestNamespace namespace = namespaces.open("lost-host");
+        Permissions permissions = new Permissions(operator, namespace);
+        permissions.grant("lost-volumes/claims");
+        permissions.grantEverywhere("lost-volumes/hosts");
+        Cluster cluster = namespace.apply(HEALING).awaitGreen();
         Pod victim = cluster.pods().stream()
                 .filter(pod -> !Pods.host(pod).equals(operatorHost))
                 .findFirst()

@@ -8,6 +8,7 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -20,12 +21,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The operator is killed at random moments while it processes many old indices. */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
-@Isolated("kills the operator")
 @DisplayName("Index lifecycle, operator killed")
 @Tag("full")
 class OperatorKilledDuringLifecycleTest {

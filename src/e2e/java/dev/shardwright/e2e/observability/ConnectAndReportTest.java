@@ -72,6 +72,8 @@ class ConnectAndReportTest {
                 .forEach(pod -> assertThat(files.get("logs/" + pod.getMetadata().getName() + ".log"))
                         .contains("/elasticsearch] "));
         assertThat(files.keySet()).anyMatch(name -> name.matches("operator/shardwright-system/.*[.]log"));
+        assertThat(files.get("operator/shardwright-system/version.txt"))
+                .containsPattern("Shardwright \\S+, commit \\w+");
         String all = String.join("\n", files.values());
         assertThat(secretValues(cluster)).hasSizeGreaterThan(5).noneMatch(all::contains);
     }

@@ -7,6 +7,7 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Labels;
@@ -27,13 +28,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Users and other controllers also write to the operator's objects. */
 @EndToEnd
+@OwnOperator
 @Tag("full")
 @Tag(EndToEnd.MEASURES)
-@Isolated("counts the writes of the operator")
 @DisplayName("Foreign fields")
 class ForeignFieldsTest {
     /** What a load balancer controller writes: a finalizer, an annotation, spec fields, an address in the status. */
@@ -106,7 +106,7 @@ class ForeignFieldsTest {
         assertThat(service.get().getSpec().getLoadBalancerSourceRanges()).containsExactly("192.0.2.0/24");
         assertThat(service.get().getStatus().getLoadBalancer().getIngress()).hasSize(1);
         if (audit.available()) {
-            assertThat(audit.of(Operator.USER, from, Instant.now())
+            assertThat(audit.of(operator.user(), from, Instant.now())
                             .in(cluster.namespace().name())
                             .writes()
                             .where(r -> r.resource().startsWith("services"))

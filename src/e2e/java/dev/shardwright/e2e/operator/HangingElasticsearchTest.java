@@ -56,7 +56,7 @@ class HangingElasticsearchTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag(EndToEnd.RATIOS)
     @DisplayName("one cluster hangs: ten other running clusters are reconciled as fast as before")
     void tenThatRun(TestNamespaces namespaces, Operator operator, Hosts hosts, Figures figures) {
         measure(namespaces, operator, hosts, figures, SINGLE, "-running");

@@ -87,12 +87,12 @@ class LeaderChangeTest {
                     "a write of the next leader",
                     SOON,
                     () -> "",
-                    () -> writesSince(audit, dead).size() > 0);
-            Request first = writesSince(audit, dead).all().stream()
+                    () -> writesSince(operator, audit, dead).size() > 0);
+            Request first = writesSince(operator, audit, dead).all().stream()
                     .min(Comparator.comparing(Request::at))
                     .orElseThrow();
             Requests elections =
-                    audit.of(Operator.USER, dead, first.at()).by(first.pod()).elections();
+                    audit.of(operator.user(), dead, first.at()).by(first.pod()).elections();
             Console.print("  %s crashed; first write by %s after %s".formatted(old, first.pod(), elections));
             assertThat(elections.size())
                     .as("lease writes before the first other write")
@@ -100,8 +100,8 @@ class LeaderChangeTest {
         });
     }
 
-    private static Requests writesSince(AuditLog audit, Instant from) {
-        return audit.of(Operator.USER, from, Instant.now()).writes();
+    private static Requests writesSince(Operator operator, AuditLog audit, Instant from) {
+        return audit.of(operator.user(), from, Instant.now()).writes();
     }
 
     private static void change(
@@ -149,7 +149,7 @@ class LeaderChangeTest {
                 "a write of the leader",
                 SOON,
                 () -> "",
-                () -> audit.of(Operator.USER, from, Instant.now())
+                () -> audit.of(operator.user(), from, Instant.now())
                                 .by(Pods.name(leader))
                                 .writes()
                                 .size()
@@ -170,20 +170,20 @@ class LeaderChangeTest {
                 "a write of another leader",
                 SOON,
                 () -> "",
-                () -> audit.of(Operator.USER, from, Instant.now())
+                () -> audit.of(operator.user(), from, Instant.now())
                                 .where(r -> !r.pod().equals(oldName))
                                 .writes()
                                 .where(r -> r.resource().equals("services"))
                                 .size()
                         > 0);
 
-        Requests all = audit.of(Operator.USER, from, Instant.now());
+        Requests all = audit.of(operator.user(), from, Instant.now());
         Instant lastOld = last(all.by(oldName).writes());
         Requests others = all.where(r -> !r.pod().equals(oldName));
         Instant firstNew = first(others.writes());
         assertThat(firstNew).as("first write of the new leader").isAfter(lastOld);
         // The last renewal may be earlier than the start of this method.
-        Instant given = last(audit.of(Operator.USER, from.minus(SOON), Instant.now())
+        Instant given = last(audit.of(operator.user(), from.minus(SOON), Instant.now())
                 .by(oldName)
                 .elections());
         Instant taken = first(others.elections());

@@ -9,17 +9,17 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** An operator that watches only its own namespace. */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
-@Isolated("stops the operator")
 @DisplayName("Permissions")
 @Tag("full")
 class NamespacedOperatorTest {
@@ -31,7 +31,7 @@ class NamespacedOperatorTest {
                 .replaceAll("image: ghcr.io/shardwright/.*", "image: " + operator.image());
         assertThat(manifests).doesNotContain("ClusterRole");
         TestNamespace namespace = namespaces.open("namespaced");
-        operator.scale(0); // it watches all namespaces, and a cluster must not have two operators
+        operator.scale(0); // it watches this namespace too, and a cluster must not have two operators
         try {
             namespace.apply(manifests);
             Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();

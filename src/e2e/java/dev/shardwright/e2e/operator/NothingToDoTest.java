@@ -4,29 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.HttpTrace;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Requests;
-import dev.shardwright.e2e.harness.SharedCluster;
+import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** For a cluster that matches its spec, the operator writes nothing and sends few requests. */
 @EndToEnd
+@OwnOperator
+@Order(EndToEnd.LONGEST)
 @Tag("full")
 @Tag(EndToEnd.MEASURES)
-@Isolated("counts what the operator does when nothing happens")
 @DisplayName("Nothing to do")
 class NothingToDoTest {
     private static final int MAX_REQUESTS_PER_MINUTE = 6;
+    private static final List<Duration> PERIODS = List.of(Duration.ofMinutes(2), Duration.ofMinutes(10));
 
     /**
      * The API server sends no bookmarks for events. When it ends their watch, the client may have to list them again.
@@ -37,33 +42,25 @@ class NothingToDoTest {
     private static final int EVENT_WATCHES = 3;
 
     @Test
-    @DisplayName("no-op, 2 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
-    void twoMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
-        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(2));
-    }
-
-    @Test
-    @DisplayName("no-op, 10 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
-    void tenMinutes(SharedCluster shared, AuditLog audit, Operator operator, Figures figures) {
-        assertIdle(shared, audit, operator, figures, Duration.ofMinutes(10));
-    }
-
-    private static void assertIdle(
-            SharedCluster shared, AuditLog audit, Operator operator, Figures figures, Duration time) {
+    @DisplayName("no-op, 2 and 10 minutes: 0 writes, 0 uncached reads, at most 6 requests a minute to Elasticsearch")
+    void tenMinutes(TestNamespaces namespaces, AuditLog audit, Operator operator, Figures figures) {
         audit.require();
-        operator.awaitReady();
-        Cluster cluster = shared.green();
+        Cluster cluster =
+                namespaces.open("idle").apply(ClusterManifest.load("five")).awaitGreen();
         HttpTrace trace = HttpTrace.start(cluster);
-        awaitNoWrites(cluster, audit);
+        awaitNoWrites(cluster, audit, operator);
 
         Instant from = Instant.now();
-        Waiting.during("green and nothing to do", time, cluster::progress, cluster::isGreen);
-        Instant to = Instant.now();
+        Waiting.during("green and nothing to do", PERIODS.getLast(), cluster::progress, cluster::isGreen);
 
-        // In whole minutes: the wait ends up to two seconds later, and one more poll can be in that time.
-        long toElasticsearch = trace.requests(from, from.plus(time));
+        for (Duration time : PERIODS) {
+            Instant to = from.plus(time);
+            assertIdle(audit.of(operator.user(), from, to), trace.requests(from, to), time, figures);
+        }
         trace.stop();
-        Requests made = audit.of(Operator.USER, from, to);
+    }
+
+    private static void assertIdle(Requests made, long toElasticsearch, Duration time, Figures figures) {
         double perMinute = (double) toElasticsearch / time.toMinutes();
         Console.print("  the operator: " + made + "; to Elasticsearch " + perMinute + " a minute");
         figures.record("no-op-writes", made.writes().size());
@@ -82,12 +79,12 @@ class NothingToDoTest {
     }
 
     /** Waits until earlier work, such as a formation or a restart, has ended: 20 seconds without a write. */
-    private static void awaitNoWrites(Cluster cluster, AuditLog audit) {
+    private static void awaitNoWrites(Cluster cluster, AuditLog audit, Operator operator) {
         Waiting.until(
                 "20 s without a write",
                 Duration.ofMinutes(3),
                 cluster::progress,
-                () -> audit.of(Operator.USER, Instant.now().minusSeconds(20), Instant.now())
+                () -> audit.of(operator.user(), Instant.now().minusSeconds(20), Instant.now())
                                 .writes()
                                 .size()
                         == 0);

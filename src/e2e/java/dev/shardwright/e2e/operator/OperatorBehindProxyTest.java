@@ -8,18 +8,18 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Some platforms add the variables for an HTTP proxy to every pod. */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
 @Tag("full")
-@Isolated("restarts the operator")
 @DisplayName("Operator behind a proxy")
 class OperatorBehindProxyTest {
     /** A Service without pods refuses every connection. */

@@ -6,18 +6,18 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The libraries of the operator use three logging APIs, and the Java runtime prints its own warnings. */
 @EndToEnd
+@OwnOperator
 @Disturbs(Disturbance.OPERATOR)
 @Tag("full")
-@Isolated("restarts the operator")
 @DisplayName("Operator log")
 class OperatorLogTest {
     @Test
@@ -26,6 +26,7 @@ class OperatorLogTest {
         try {
             String log = operator.with("JSON_LOGS", "true").log(1000);
 
+            assertThat(log.lines()).element(1).asString().containsPattern("Shardwright \\S+, commit \\w+");
             assertThat(log.lines().filter(line -> !line.startsWith("--- shardwright-operator")))
                     .anyMatch(line -> line.contains("Quarkus Java Operator SDK extension"))
                     .allMatch(line -> line.startsWith("{"))

@@ -2,6 +2,7 @@ package dev.shardwright.e2e.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.compatibility.Releases;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -11,6 +12,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.SharedCluster;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Upgrades the operator to a version that generates different pods. */
+/** Upgrades the operator from the program of the last release to this one, and then to one that generates different pods. */
 @EndToEnd
 @Disturbs(Disturbance.OPERATOR)
 @Isolated("replaces the operator")
@@ -44,19 +46,41 @@ class OperatorUpgradeTest {
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(45);
 
     @Test
-    @DisplayName("operator replaced by a newer build with changed scripts: 0 pod restarts")
+    @DisplayName("the last release replaced by this build, and then by one with changed scripts: 0 pod restarts")
     void scriptsChanged(
-            TestNamespaces namespaces, Operator operator, LocalKubernetes local, Figures figures, @TempDir Path folder)
+            TestNamespaces namespaces,
+            Operator operator,
+            LocalKubernetes local,
+            SharedCluster shared,
+            Figures figures,
+            @TempDir Path folder)
             throws IOException {
         local.require();
         operator.awaitReady();
         local.load(newer(folder), NEW_IMAGE);
-        TestNamespace namespace = namespaces.open("new-build");
+        String released = local.loadRelease(Releases.RECORDED.names().getLast());
+        // An earlier operator need not understand what this one has stored.
+        shared.discard();
+        String image = operator.image();
+        try {
+            operator.use(released);
+            upgrade(namespaces.open("new-build"), operator, image, figures);
+        } finally {
+            operator.use(image);
+        }
+    }
+
+    private static void upgrade(TestNamespace namespace, Operator operator, String image, Figures figures) {
         Cluster cluster = namespace.apply(ClusterManifest.load("small")).awaitGreen();
         Map<String, Long> generations = generations(cluster);
-        String image = operator.image();
+        Runnable nothingChanges = () -> Waiting.during(
+                "nothing of the old cluster changes",
+                STABLE_PERIOD,
+                cluster::progress,
+                () -> cluster.isSettled() && generations(cluster).equals(generations));
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+            operator.use(image).exclusively(nothingChanges);
             operator.use(NEW_IMAGE);
             // Check that the new operator runs: a new cluster gets the new scripts.
             namespace.apply(ClusterManifest.load("single"));
@@ -65,11 +89,7 @@ class OperatorUpgradeTest {
                     STABLE_PERIOD,
                     () -> "",
                     () -> hasNewScripts(namespace, "single"));
-            Waiting.during(
-                    "nothing of the old cluster changes",
-                    STABLE_PERIOD,
-                    cluster::progress,
-                    () -> cluster.isSettled() && generations(cluster).equals(generations));
+            nothingChanges.run();
 
             assertThat(hasNewScripts(namespace, "small"))
                     .as("the old cluster has new scripts")
@@ -77,8 +97,6 @@ class OperatorUpgradeTest {
             monitor.finishAndVerify(figures, "operator-upgraded")
                     .neverRed()
                     .neverRestarted(pod -> pod.startsWith("small-"));
-        } finally {
-            operator.use(image);
         }
     }
 

@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.KeystoreReload;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** Changes to the volumes and keystores of nodes. */
 @EndToEnd
+@OwnOperator
 @DisplayName("Volumes and secure settings")
 @Tag("full")
 class VolumesAndKeystoreTest {
@@ -124,7 +126,7 @@ class VolumesAndKeystoreTest {
         TestNamespace namespace = namespaces.open("reload");
         keys(namespace, Map.of(FIRST, "b25l"));
         ClusterManifest keyed = SMALL.put("/secureSettings", "[{secretName: " + KEYS + "}]");
-        KeystoreReload.allowed(operator, namespace.client(), () -> {
+        KeystoreReload.allowed(operator, namespace, () -> {
             Cluster cluster = namespace.apply(keyed).awaitGreen();
             try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
                 keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));

@@ -11,6 +11,7 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a user asks for is what the node runs, or the status says why not. */
 @EndToEnd
+@OwnOperator
 @Tag("full")
 @DisplayName("What runs")
 class WhatRunsTest {

@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.NamespaceBackup;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -59,6 +60,7 @@ class DisasterRecoveryTest {
     private S3Server s3;
     private TestNamespace namespace;
     private Resources resources;
+    private Permissions permissions;
     private Cluster cluster;
 
     @BeforeEach
@@ -66,6 +68,7 @@ class DisasterRecoveryTest {
         operator.awaitReady();
         namespace = namespaces.open("recovery");
         resources = new Resources(namespace);
+        permissions = new Permissions(operator, namespace);
         cluster = namespace.cluster(SINGLE.name());
     }
 
@@ -228,6 +231,7 @@ class DisasterRecoveryTest {
     }
 
     private void allowAdoption(String json) {
+        permissions.grant("adopt-orphans");
         cluster.resource()
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),

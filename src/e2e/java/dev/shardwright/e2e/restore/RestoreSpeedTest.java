@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the overhead of a Restore: its checks, polling and status updates. */
 @EndToEnd
-@Tag("full")
+@Tag(EndToEnd.RATIOS)
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")
 @DisplayName("Speed of a restore")

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,19 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * own tests.
  */
 @EndToEnd
-@Order(EndToEnd.SHORT + 5)
+@Tag("full")
 @DisplayName("Samples")
 class SamplesBecomeReadyTest {
     private static final Path SAMPLES = Path.of("samples");
 
-    @Test
-    @DisplayName("sample with its own users reaches Ready")
-    void ownUsers(TestNamespaces namespaces) {
-        reachesReady("custom-users.yaml", namespaces);
-    }
-
     /** Runs in parallel, because the tests spend half of their time waiting. */
-    @Tag("full")
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "sample {0} reaches Ready")
     @MethodSource("files")

@@ -16,6 +16,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Metrics;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** The API key of a deleted user ends, whatever else the cluster has. If it cannot end, the operator says so. */
 @EndToEnd
+@OwnOperator
 @Tag("full")
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @DisplayName("API keys of deleted ElasticUsers")

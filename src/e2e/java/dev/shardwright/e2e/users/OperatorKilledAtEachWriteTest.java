@@ -14,6 +14,7 @@ import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Relay;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,9 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * watch shows a write, by which time it may have made the next one.
  */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Tag("full")
-@Isolated("kills the operator")
 @DisplayName("Operator killed after each write of content and users")
 class OperatorKilledAtEachWriteTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);

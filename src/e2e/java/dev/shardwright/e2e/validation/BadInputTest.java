@@ -11,6 +11,7 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.ObjectVersions;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -25,15 +26,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Invalid changes to a running cluster: a message explains each one, and the cluster does not change. */
 @EndToEnd
+@OwnOperator
 @Tag("full")
 @Tag(EndToEnd.MEASURES)
-@Isolated("counts the writes of the operator")
 @DisplayName("Bad input")
 class BadInputTest {
     private static final ClusterManifest GOOD = ClusterManifest.load("single");
@@ -44,10 +44,11 @@ class BadInputTest {
     private static final int MAX_REQUESTS = 5;
 
     private static Cluster cluster;
+    private static String operatorUser;
 
     @BeforeAll
     static void runningClusters(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
+        operatorUser = operator.awaitReady().user();
         cluster = namespaces.open("bad-input").apply(GOOD).awaitGreen();
     }
 
@@ -165,7 +166,7 @@ class BadInputTest {
         Waiting.during("nothing changes", STABLE_PERIOD, target::progress, () -> ObjectVersions.of(target)
                 .equals(before));
         if (audit.available()) {
-            Requests made = audit.of(Operator.USER, from, Instant.now())
+            Requests made = audit.of(operatorUser, from, Instant.now())
                     .in(target.namespace().name());
             assertThat(made.writes().size() + made.reads().size())
                     .as("requests while stalled, which would show a hot loop: " + made)

@@ -8,6 +8,7 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Resources that the API server accepts but the model classes cannot represent, with the deployed operator. */
 @EndToEnd
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 8)
 @DisplayName("An unreadable resource does not affect others")

@@ -1,0 +1,85 @@
+package dev.shardwright.e2e.harness;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
+import io.fabric8.kubernetes.api.model.rbac.SubjectBuilder;
+import java.nio.file.Path;
+
+/** Gives an operator optional permissions of deploy/, for as long as a namespace of a test exists. */
+public record Permissions(Operator operator, TestNamespace namespace) {
+    private static final String RBAC = "rbac.authorization.k8s.io";
+
+    /** Grants the permission of a folder only in the namespace, so that other tests still run without it. */
+    public void grant(String folder) {
+        ClusterRole role = read(folder);
+        String name = role.getMetadata().getName();
+        ObjectMeta metadata = new ObjectMetaBuilder()
+                .withNamespace(namespace.name())
+                .withName(name)
+                .build();
+        apply(new RoleBuilder()
+                .withMetadata(metadata)
+                .withRules(role.getRules())
+                .build());
+        apply(new RoleBindingBuilder()
+                .withMetadata(metadata)
+                .withNewRoleRef(RBAC, "Role", name)
+                .withSubjects(account())
+                .build());
+    }
+
+    /** Grants a permission for objects without a namespace. The test must be isolated, or have its own operator. */
+    public void grantEverywhere(String folder) {
+        LocalKubernetes.requireBecauseIt("gives the operator a ClusterRole");
+        ClusterRole role = read(folder);
+        role.setMetadata(
+                ownedByNamespace(namespace.name() + "-" + role.getMetadata().getName()));
+        apply(role);
+        bindEverywhere(role.getMetadata().getName());
+    }
+
+    void bindEverywhere(String clusterRole) {
+        apply(new ClusterRoleBindingBuilder()
+                .withMetadata(ownedByNamespace(namespace.name() + "-" + clusterRole))
+                .withNewRoleRef(RBAC, "ClusterRole", clusterRole)
+                .withSubjects(account())
+                .build());
+    }
+
+    private ClusterRole read(String folder) {
+        return (ClusterRole)
+                namespace.read(Path.of("deploy", folder, "cluster-role.yaml")).getFirst();
+    }
+
+    private Subject account() {
+        return new SubjectBuilder()
+                .withKind("ServiceAccount")
+                .withNamespace(operator.namespace())
+                .withName(Operator.NAME)
+                .build();
+    }
+
+    private ObjectMeta ownedByNamespace(String name) {
+        HasMetadata owner =
+                namespace.client().namespaces().withName(namespace.name()).require();
+        return new ObjectMetaBuilder()
+                .withName(name)
+                .addNewOwnerReference()
+                .withApiVersion(owner.getApiVersion())
+                .withKind(owner.getKind())
+                .withName(namespace.name())
+                .withUid(owner.getMetadata().getUid())
+                .endOwnerReference()
+                .build();
+    }
+
+    private void apply(HasMetadata object) {
+        namespace.client().resource(object).serverSideApply();
+    }
+}

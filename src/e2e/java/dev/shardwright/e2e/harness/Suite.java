@@ -1,0 +1,71 @@
+package dev.shardwright.e2e.harness;
+
+/** One run of the end-to-end tests. It decides which classes may run at the same time. */
+final class Suite implements AutoCloseable {
+    private static final String INSTALLED = "the installed operator";
+    private static final String COPIES = "own operators";
+
+    private final TestEnvironment environment = new TestEnvironment();
+    private final NodeStarts starts = new NodeStarts();
+    private final Turns<String> turns = new Turns<>(INSTALLED, this::prepare);
+
+    /** Deletes old test namespaces only on the local Kubernetes, where all runs are processes of this machine. */
+    Suite() {
+        if (LocalKubernetes.isTarget()) {
+            TestNamespace.sweep(environment.client());
+            environment
+                    .client()
+                    .pods()
+                    .inAnyNamespace()
+                    .inform(new ReadyPodsFirst())
+                    .addEventHandler(starts);
+        }
+    }
+
+    TestEnvironment environment() {
+        return environment;
+    }
+
+    NodeStarts starts() {
+        return starts;
+    }
+
+    static boolean getsCopyOfOperator(Class<?> test) {
+        return group(test).equals(COPIES);
+    }
+
+    private static String group(Class<?> test) {
+        if (!test.isAnnotationPresent(OwnOperator.class)) {
+            return INSTALLED;
+        }
+        return LocalKubernetes.isTarget() ? COPIES : test.getName();
+    }
+
+    /** Waits for the turn of this class. The caller must close the result. */
+    ClassRun enter(Class<?> test) throws InterruptedException {
+        turns.enter(group(test));
+        return new ClassRun(this);
+    }
+
+    void leave() {
+        turns.leave();
+    }
+
+    /** The installed operator watches all namespaces, and a cluster must not have two operators. */
+    private void prepare(String group) {
+        if (group.equals(COPIES)) {
+            environment.shared().discard();
+            TestNamespace.awaitDeleted();
+            environment.operator().scale(0);
+        } else if (LocalKubernetes.isTarget()) {
+            environment.operator().scale(1);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (environment) {
+            prepare(INSTALLED);
+        }
+    }
+}
