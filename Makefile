@@ -29,7 +29,7 @@ test: test-tools kube browser ## Runs all tests that need no running pods: unit 
 .PHONY: test-kubernetes
 test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
 	@$(MVN) test-compile
-	@. dev/versions && dev/test-kubernetes $$EARLIER_KUBERNETES $$KUBERNETES
+	@. dev/versions && dev/test-kubernetes $$EARLIER_KUBERNETES $$KUBERNETES $$LATER_KUBERNETES
 
 .PHONY: test-tools
 test-tools:
@@ -63,11 +63,16 @@ mutations: ## Searches, for each rule, a story that fails without it: make mutat
 
 .PHONY: e2e
 e2e: jar ## Runs the most important end-to-end tests on real pods
-	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full,ratios
 
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
+
+.PHONY: verify
+verify: ## Runs every check on the last commit, for hours, and continues where it was stopped. SHARD=1/2 runs half of them
+	@dev/require-linux "make verify"
+	@python3 -B dev/verify/verify.py $(if $(COMMIT),--commit='$(COMMIT)') $(if $(SHARD),--shard='$(SHARD)') $(if $(ONLY),--only='$(ONLY)') $(if $(RESULTS),--results='$(RESULTS)')
 
 .PHONY: bench
 bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="start shards" selects sections
@@ -77,13 +82,14 @@ bench: jar ## Measures time, memory and requests, and updates docs and README: S
 docs: ## Builds the site from docs/ into target/site/html, and fails on a broken link or anchor
 	@dev/site/build
 
-# Folders count as sources, because deleting a file changes its folder. jar.built has the time at which the build began.
+# Folders count as sources, because deleting a file changes its folder. jar.built has the commit, and the time at which the build began.
 .PHONY: jar
-jar: ## Builds the operator as one jar, if a source has changed
+jar: ## Builds the operator as one jar, if a source or the commit has changed
 	@dev/require-jdk
-	@if [ ! -e $(JAR) ] || [ ! -e target/jar.built ] || [ -n "$$(find pom.xml src/main deploy/crds -newer target/jar.built)" ]; then \
-	  mkdir -p target; rm -f target/jar.built; touch target/jar.began; \
-	  dev/details "building $(JAR)" dev/maven -Dmaven.test.skip=true package; \
+	@commit=$$(dev/commit); \
+	if [ ! -e $(JAR) ] || ! grep -qsx "$$commit" target/jar.built || [ -n "$$(find pom.xml src/main deploy/crds -newer target/jar.built)" ]; then \
+	  mkdir -p target; rm -f target/jar.built; echo "$$commit" >target/jar.began; \
+	  dev/details "building $(JAR)" dev/maven -Dcommit="$$commit" -Dmaven.test.skip=true package; \
 	  mv target/jar.began target/jar.built; \
 	fi
 

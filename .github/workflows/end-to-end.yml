@@ -39,6 +39,8 @@ jobs:
       MAVEN_ARGS: -De2e.parallelism=2
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          fetch-depth: 0 # OperatorUpgradeTest builds the last release
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
@@ -61,7 +63,7 @@ jobs:
         run: |
           # shellcheck source=/dev/null
           . dev/versions
-          echo "KIND_IMAGE=kindest/node:$KUBERNETES" >>"$GITHUB_ENV"
+          echo "KIND_IMAGE=$KIND_NODE_IMAGE" >>"$GITHUB_ENV"
 
       # As root, because the tests of snapshots are skipped unless dev/images can build their S3 server and OpenSearch.
       - name: Run the tests

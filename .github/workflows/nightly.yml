@@ -45,6 +45,18 @@ jobs:
           severity-cutoff: high
           only-fixed: true
           output-format: table
+      # Some libraries leave no version in the jar, so the scan of the image does not see them.
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: dev/release
+      - uses: anchore/scan-action@e1165082ffb1fe366ebaf02d8526e7c4989ea9d2 # v7.4.0
+        with:
+          sbom: target/release/shardwright.cdx.json
+          severity-cutoff: high
+          only-fixed: true
+          output-format: table
 
   end-to-end:
     needs: packages

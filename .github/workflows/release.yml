@@ -44,9 +44,15 @@ jobs:
       contents: read
     uses: ./.github/workflows/nightly.yml
 
+  verify:
+    needs: versions
+    permissions:
+      contents: read
+    uses: ./.github/workflows/verify.yml
+
   # Each image is built on its own processor, because the build runs the operator once for its class cache.
   image:
-    needs: [versions, test, nightly]
+    needs: [versions, test, nightly, verify]
     strategy:
       matrix:
         include:
@@ -64,7 +70,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: docker build --provenance=false --tag "$IMAGE" .
+      - run: docker build --build-arg COMMIT="$(dev/commit)" --provenance=false --tag "$IMAGE" .
       - run: dev/images/operator/check "$IMAGE"
       - uses: docker/login-action@c94ce9fb468520275223c153574b00df6fe4bcc9 # v3.7.0
         with:

@@ -38,7 +38,11 @@ class ReleaseWorkflowTest {
 
         assertThat(publishing).isNotEmpty().allSatisfy(job -> assertThat(
                         jobsBefore(job).toList().toString())
-                .contains("dev/release --check", "./.github/workflows/test.yml", "./.github/workflows/nightly.yml"));
+                .contains(
+                        "dev/release --check",
+                        "./.github/workflows/test.yml",
+                        "./.github/workflows/nightly.yml",
+                        "./.github/workflows/verify.yml"));
     }
 
     @Test

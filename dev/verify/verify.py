@@ -1,0 +1,170 @@
+"""make verify: runs the checks and end-to-end classes that have not yet passed on a commit. See CONTRIBUTING.md."""
+
+import argparse
+import contextlib
+import fcntl
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from results import Results
+
+HOME = Path(os.environ.get("SHARDWRIGHT_CACHE", "~/.cache/shardwright")).expanduser().resolve() / "verify"
+
+# These would send the tests to another Kubernetes, or let a part of them count as the whole.
+IGNORED_VARIABLES = {
+    "CLUSTER", "KUBECONFIG", "MAKEFLAGS", "MAVEN_ARGS", "ELASTICSEARCH_VERSIONS",
+    "TESTS", "WITHOUT", "SEED", "RUNS", "CONTENT_SEED", "CONTENT_STEPS",
+}  # fmt: skip
+
+
+def git(*arguments: str | Path) -> str:
+    return subprocess.run(["git", *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+def resolve(name: str) -> str:
+    try:
+        return git("rev-parse", "--quiet", "--verify", "--end-of-options", name + "^{commit}")
+    except subprocess.CalledProcessError:
+        sys.exit(f"COMMIT={name}: this checkout has no such commit. See git log.")
+
+
+def check_out(commit: str) -> Path:
+    """A clone of its own, so that edits during the run do not reach it. It keeps its build while the commit stays."""
+    clone = HOME / "checkout"
+    mark = clone / ".git" / f"verifies-{commit}"
+    if not mark.exists():
+        shutil.rmtree(clone, ignore_errors=True)
+        git("clone", "--quiet", "--no-checkout", ".", clone)
+    git("-C", clone, "checkout", "--quiet", "--force", "--detach", commit)
+    mark.touch()
+    return clone
+
+
+def read_checks(clone: Path) -> dict[str, str]:
+    file = clone / "dev/verify/checks.txt"
+    if not file.exists():
+        sys.exit("This commit is older than make verify. Choose a later COMMIT.")
+    return dict(re.findall(r"^([\w-]+) +(.+)", file.read_text(), re.MULTILINE))
+
+
+def find_classes(clone: Path) -> list[str]:
+    """Leaves out the classes that only make bench runs."""
+    files = sorted((clone / "src/e2e/java").rglob("*Test.java"))
+    return [file.stem for file in files if "\n@Tag(EndToEnd.RATIOS)" not in file.read_text()]
+
+
+def select(names: list[str], shard: str, only: str) -> list[str]:
+    numbers = re.fullmatch(r"\s*(\d+)\s*/\s*(\d+)\s*", shard)
+    if not numbers or not 1 <= int(numbers[1]) <= int(numbers[2]):
+        sys.exit(f"SHARD={shard}: write the number of this machine and the number of machines, such as SHARD=1/2.")
+    patterns = only.replace(",", " ").split() or ["*"]
+    for pattern in patterns:
+        if not any(fnmatchcase(name, pattern) for name in names):
+            sys.exit(f"ONLY: '{pattern}' is no check of dev/verify/checks.txt and no class of src/e2e/java.")
+    chosen = [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
+    return chosen[int(numbers[1]) - 1 :: int(numbers[2])]
+
+
+def execute(command: str, clone: Path, log: Path, **variables: str) -> str | None:
+    """Returns why the command has failed. An interruption ends all its processes."""
+    environment = {key: value for key, value in os.environ.items() if key not in IGNORED_VARIABLES} | variables
+    with log.open("a") as output:
+        process = subprocess.Popen(
+            ["bash", "-c", command],
+            cwd=clone,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            start_new_session=True,
+        )
+    try:
+        code = process.wait()
+    except KeyboardInterrupt:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGTERM)
+        process.wait()
+        raise
+    return f"exit code {code}, see {log.name}" if code else None
+
+
+def run_check(name: str, command: str, clone: Path, results: Results) -> None:
+    log = results.folder / f"{name}.log"
+    print(f"{name}: running, with its output in {log}", flush=True)
+    results.keep_failure(name)
+    began = time.monotonic()
+    failure = execute(command, clone, log)
+    results.store(name, time.monotonic() - began, failure)
+    print(f"{name}: {failure or 'passed'}", flush=True)
+
+
+def run_classes(names: list[str], clone: Path, results: Results) -> None:
+    log = results.folder / "end-to-end.log"
+    print(f"end-to-end classes: running {len(names)} on a new local Kubernetes, with their output in {log}", flush=True)
+    for name in names:
+        results.keep_failure(name)
+    began = time.monotonic()
+    try:
+        # An interrupted test can leave a host stopped or cordoned.
+        command = f"dev/cluster down && make e2e-full TESTS={','.join(names)}"
+        failure = execute(command, clone, log, E2E_CLASS_RESULTS=str(results.folder))
+    finally:
+        execute("dev/cluster down", clone, log)
+    print(f"end-to-end classes: {failure or 'passed'}, after {(time.monotonic() - began) / 60:.0f} min", flush=True)
+
+
+def verify(commit: str, shard: str, only: str, folder: Path) -> bool:
+    clone = check_out(commit)
+    checks = read_checks(clone)
+    names = [*checks, *find_classes(clone)]
+    chosen = select(names, shard, only)
+    results = Results(folder / commit[:8])
+    results.folder.mkdir(parents=True, exist_ok=True)
+    left = [name for name in chosen if not results.read(name).is_done]
+    print(f"Commit {commit[:8]}: {len(left)} of {len(chosen)} checks and classes are left to run.", flush=True)
+    try:
+        for name in left:
+            if name in checks:
+                run_check(name, checks[name], clone, results)
+        if classes := [name for name in left if name not in checks]:
+            run_classes(classes, clone, results)
+    except KeyboardInterrupt:
+        print("Stopped. The same command continues from here.")
+    finally:
+        page = results.write_page(names)
+    print(f"The whole commit: {results.counts(names)}. See {page}")
+    return all(results.read(name).is_done for name in chosen)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--commit", default="HEAD")
+    parser.add_argument("--shard", default="1/1")
+    parser.add_argument("--only", default="")
+    parser.add_argument("--results", type=Path, default=HOME)
+    options = parser.parse_args()
+    commit = resolve(options.commit)
+    if git("status", "--porcelain"):
+        print("Changes that are not committed are not verified.")
+    for stop in (signal.SIGTERM, signal.SIGHUP):
+        # Under nohup, the end of the terminal must not stop the run.
+        if signal.getsignal(stop) != signal.SIG_IGN:
+            signal.signal(stop, signal.default_int_handler)
+    HOME.mkdir(parents=True, exist_ok=True)
+    with (HOME / "lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            sys.exit("Another make verify runs on this machine. Wait for it, or stop it.")
+        sys.exit(0 if verify(commit, options.shard, options.only, options.results.expanduser().resolve()) else 1)
+
+
+if __name__ == "__main__":
+    main()
