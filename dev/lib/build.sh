@@ -1,5 +1,5 @@
-# Puts the cluster's programs into the cache. Uses the official releases if they are reachable. Otherwise, Kubernetes
-# comes from conda-forge, etcd and CoreDNS are built from dev/go, and Prometheus (for tests) comes from Debian.
+# Puts the cluster's programs into the cache. Uses the official releases if they are reachable. Otherwise, they come from
+# conda-forge, versions that it lacks are built with Go, and Prometheus (for tests) comes from Debian.
 # shellcheck shell=bash
 
 ETCD=$(go_version etcd go.etcd.io/etcd/server/v3)
@@ -19,10 +19,10 @@ build() {
       details "downloading $program" into_cache get_official "$program"
     elif [[ $program == prom* ]]; then
       details "unpacking Debian's package prometheus, because dl.k8s.io does not answer" into_cache get_from_debian prometheus
-    elif [ -d "$DEV/go/$program" ]; then
+    elif [[ " etcd-$ETCD coredns-$COREDNS " == *" $program "* || " $LATER_KUBERNETES " == *" ${program#kube-apiserver-} "* ]]; then
       install_packages "$GO_PACKAGES"
       check_go
-      details "building $program from source, because dl.k8s.io does not answer" into_cache compile "$program"
+      details "building $program from source, because dl.k8s.io does not answer" into_cache get_from_source "$program"
     else
       details "downloading $program from conda-forge, because dl.k8s.io does not answer" into_cache get_from_conda_forge "$program"
     fi
@@ -53,8 +53,8 @@ get_official() {
   local arch name=${1%-v[0-9]*}
   arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
   case $1 in
-    etcd) download "github.com/etcd-io/etcd/releases/download/$ETCD/etcd-$ETCD-linux-$arch.tar.gz" ;;
-    coredns) download "github.com/coredns/coredns/releases/download/$COREDNS/coredns_${COREDNS#v}_linux_$arch.tgz" ;;
+    etcd*) download "github.com/etcd-io/etcd/releases/download/$ETCD/etcd-$ETCD-linux-$arch.tar.gz" ;;
+    coredns*) download "github.com/coredns/coredns/releases/download/$COREDNS/coredns_${COREDNS#v}_linux_$arch.tgz" ;;
     prom*) download "github.com/prometheus/prometheus/releases/download/$PROMETHEUS/prometheus-${PROMETHEUS#v}.linux-$arch.tar.gz" ;;
     actionlint-*) download "github.com/rhysd/actionlint/releases/download/${1#actionlint-}/actionlint_${1#actionlint-v}_linux_$arch.tar.gz" ;;
     helm-*) download "get.helm.sh/$1-linux-$arch.tar.gz" ;;
@@ -71,6 +71,13 @@ get_official() {
   fi
 }
 
+# get_from_source NAME-VERSION
+get_from_source() {
+  local name=${1%-v[0-9]*}
+  if [ "$name" = kube-apiserver ]; then compile_api_server "${1#"$name"-}"; else compile "$name"; fi
+  mv "$name" "$1"
+}
+
 # get_from_debian PACKAGE: extracts the programs of the package. Installing it would start a service.
 get_from_debian() {
   command -v apt-get >/dev/null || die "$1 is missing: set SHARDWRIGHT_SITES to a mirror of github.com and dl.k8s.io"
@@ -82,6 +89,8 @@ get_from_debian() {
 # Gets all Kubernetes packages at once, because programs have moved between the packages in the past.
 get_from_conda_forge() {
   case $1 in
+    etcd) conda_programs "etcd=$CONDA_ETCD" ;;
+    coredns) conda_programs "coredns=$CONDA_COREDNS" ;;
     actionlint-*)
       conda_programs "actionlint=${1#actionlint-v}"
       mv actionlint "$1"

@@ -26,3 +26,18 @@ compile() {
   CGO_ENABLED=0 go build -C "$DEV/go/$1" -v -mod=readonly -trimpath -buildvcs=false -ldflags "-s -w" -o "$PWD/$1" . 2>&1 |
     while read -r line; do echo "$((100 * ++built / total))% $line"; done
 }
+
+# compile_api_server VERSION: builds kube-apiserver into the current folder, without optimizations, which is quicker.
+compile_api_server() (
+  out=$PWD/kube-apiserver main=k8s.io/kubernetes/cmd/kube-apiserver base=k8s.io/component-base/version minor=${1#v1.}
+  mkdir .module
+  cd .module || exit
+  go mod init apiserver
+  go mod edit -require "k8s.io/kubernetes@$1"
+  # Kubernetes requires its own libraries as v0.0.0. Those of v1.x.y are published as v0.x.y.
+  requirements=$(go_download kube-apiserver dev/versions list -C / -m -f '{{.GoMod}}' "k8s.io/kubernetes@$1")
+  awk -v version="v0.$minor" '$2 == "=>" {print "-replace=" $1 "=" $1 "@" version}' "$requirements" | xargs go mod edit
+  go_download kube-apiserver dev/versions get "$main@$1"
+  CGO_ENABLED=0 go build -v -trimpath -gcflags 'all=-N -l -dwarf=false' -o "$out" \
+    -ldflags "-s -w -X $base.gitVersion=$1 -X $base.gitMajor=1 -X $base.gitMinor=${minor%.*}" "$main"
+)

@@ -4,7 +4,8 @@
 KIND_IMAGE=shardwright.dev/test/kind-node:$KUBERNETES
 KIND_SYSTEM_IMAGE=localhost/shardwright-dev/kind-system:1 # named by start-node too
 KIND_TOOLS="bash coreutils grep sed mawk findutils procps hostname util-linux mount iproute2 iptables conntrack ethtool socat"
-KIND_SYSTEM_PROGRAMS="etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy coredns"
+# kubeadm configures etcd and CoreDNS with options that the versions of conda-forge lack.
+KIND_SYSTEM_PROGRAMS="etcd-$ETCD kube-apiserver kube-controller-manager kube-scheduler kube-proxy coredns-$COREDNS"
 KIND_NODE_PROGRAMS="kubeadm kubelet kubectl"
 
 build_kind() {
@@ -49,7 +50,7 @@ kind_tools() {
 kind_system() {
   local program
   mkdir -p usr/bin usr/local/bin
-  for program in $KIND_SYSTEM_PROGRAMS; do cp "$CACHE_KUBE/$program" usr/bin/; done
+  for program in $KIND_SYSTEM_PROGRAMS; do cp "$CACHE_KUBE/$program" "usr/bin/${program%-v[0-9]*}"; done
   # Where kubeadm's manifest of kube-proxy looks for it.
   ln -s ../../bin/kube-proxy usr/local/bin/
 }

@@ -14,7 +14,7 @@ final class KubeBinaries {
     /** System property that names the folder; without it, the newest one in the cache is taken. */
     static final String PROPERTY = "shardwright.kube.bin";
 
-    /** System property with one of the earlier versions in dev/versions, such as v1.29.4: tests use its API server. */
+    /** System property with one of the other versions in dev/versions, such as v1.29.4: tests use its API server. */
     static final String VERSION_PROPERTY = "kubernetes.server";
 
     static final List<String> PROGRAMS = List.of("etcd", "kube-apiserver", "kubectl");

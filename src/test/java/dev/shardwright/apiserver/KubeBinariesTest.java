@@ -64,25 +64,23 @@ class KubeBinariesTest {
         assertThat(programOutputs()).containsOnly("official");
     }
 
-    /** conda-forge's packages hold several programs each; etcd is not among them. */
+    /** conda-forge's packages hold several programs each. */
     @Test
-    void usesCondaForgeAndBuildsEtcdIfTheOfficialSitesAreUnavailable() throws Exception {
+    void usesCondaForgeAndCompilesNothingIfTheOfficialSitesAreUnavailable() throws Exception {
         unavailable = true;
-        scripts.program("go", """
-                case $1 in
-                  env) echo go1.26.0 ;;
-                  list) echo one-package ;;
-                  build) while [ "$1" != -o ]; do shift; done; printf '#!/bin/sh\\necho built\\n' >"$2"; chmod +x "$2" ;;
-                esac
-                """);
+        scripts.program("go", "exit 1");
         scripts.program("micromamba", """
-                case $* in *--channel\\ conda-forge*kubernetes-server=1.*kubernetes-client=1.*) ;; *) exit 1 ;; esac
+                case $* in
+                  *--channel\\ conda-forge*kubernetes-server=1.*kubernetes-client=1.*) names="kube-apiserver kubectl" ;;
+                  *--channel\\ conda-forge*etcd=3.*) names=etcd ;;
+                  *) exit 1 ;;
+                esac
                 while [ "$1" != --prefix ]; do shift; done
                 mkdir -p "$2/bin"
-                for name in kube-apiserver kubectl; do printf '#!/bin/sh\\necho packaged\\n' >"$2/bin/$name"; done
+                for name in $names; do printf '#!/bin/sh\\necho packaged\\n' >"$2/bin/$name"; done
                 """);
         assertThat(build()).isZero();
-        assertThat(programOutputs()).containsExactly("built", "packaged", "packaged");
+        assertThat(programOutputs()).containsExactly("packaged", "packaged", "packaged");
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class KubernetesVersionTest {
 
     private static List<Integer> testedMinors() throws IOException {
         return Files.readAllLines(Path.of("dev/versions")).stream()
-                .filter(line -> line.matches("(EARLIER_)?KUBERNETES=.*"))
+                .filter(line -> line.matches("(EARLIER_|LATER_)?KUBERNETES=.*"))
                 .flatMap(line -> Pattern.compile("v[0-9.]+").matcher(line).results())
                 .map(version -> minor(version.group()))
                 .sorted()

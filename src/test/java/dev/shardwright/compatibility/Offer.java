@@ -1,15 +1,15 @@
 package dev.shardwright.compatibility;
 
-import java.util.StringJoiner;
-import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.operator.metrics.ExportedMetrics;
 import dev.shardwright.operator.metrics.Monitoring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +62,8 @@ record Offer(Inventory schemas, Inventory names) {
     }
 
     List<String> lines() {
-        return Stream.concat(names.text().lines(), schemas.text().lines().map(FIELD::concat)).toList();
+        return Stream.concat(names.text().lines(), schemas.text().lines().map(FIELD::concat))
+                .toList();
     }
 
     static void addKind(Inventory names, JsonNode crd) {

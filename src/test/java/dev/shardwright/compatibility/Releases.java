@@ -55,7 +55,8 @@ public record Releases(Path file) {
     }
 
     private static Map<String, String> linesOfLast(SequencedMap<String, Map<String, String>> releases) {
-        return new TreeMap<>(releases.isEmpty() ? Map.of() : releases.lastEntry().getValue());
+        return new TreeMap<>(
+                releases.isEmpty() ? Map.of() : releases.lastEntry().getValue());
     }
 
     private static String name(String line) {

@@ -151,7 +151,11 @@ class RefusedDownloadsTest {
                 printf '%%s\\n' 'go: downloading a.io/other v1.0.0' '%s' >&2
                 exit 1""".formatted(error));
 
-        assertOneLine(scripts.run("dev/cluster", "build", "etcd"), missing, wayOut);
+        assertOneLine(
+                scripts.runWith(
+                        "lib/common lib/go", "dev/cluster build etcd-$(go_version etcd go.etcd.io/etcd/server/v3)"),
+                missing,
+                wayOut);
     }
 
     @Test

@@ -77,7 +77,15 @@ class RequirementsTest {
     @Test
     void kindIsCreatedWithEnoughMemoryAndBuildx() throws Exception {
         assertThat(kindUp(8 * GIGABYTE, "28.2.2", true).code()).isZero();
-        assertThat(work.resolve("created")).exists();
+        assertThat(work.resolve("created"))
+                .content()
+                .contains("--image kindest/node:" + DevVersions.get("KUBERNETES") + "@sha256:");
+    }
+
+    @Test
+    void memoryThatIsTooSmallForTheTutorialGetsAWarning() throws Exception {
+        assertThat(kindUp(8 * GIGABYTE, "28.2.2", true).output()).contains("trial pods", "12 GB");
+        assertThat(kindUp(12 * GIGABYTE, "28.2.2", true).output()).doesNotContain("trial pods");
     }
 
     @Test
@@ -96,7 +104,7 @@ class RequirementsTest {
                 .program("kind", """
                         case $1 in
                           version) echo kind %s go1.26.0 linux/amd64 ;;
-                          create) touch %s/created ;;
+                          create) echo "$*" >%s/created ;;
                         esac""".formatted(DevVersions.get("KIND_VERSION"), work))
                 .run("dev/kind/cluster", "up");
     }
