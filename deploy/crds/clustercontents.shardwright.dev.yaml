@@ -44,8 +44,16 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Settings, templates, pipelines, policies, roles and indices\
+            \ inside a cluster. The operator applies them, and repairs changes by\
+            \ others within five minutes. It never deletes, replaces or closes an\
+            \ index."
           properties:
             spec:
+              description: "What the cluster must contain: at most 500 objects, 500\
+                \ settings and 1 MB. Bodies are those of the REST API of Elasticsearch,\
+                \ and are passed on unchanged, except for the name of this resource\
+                \ in _meta or metadata."
               properties:
                 clusterRef:
                   description: The ElasticCluster that gets the content. Either this
@@ -225,11 +233,9 @@ spec:
                     \ : 0) + (has(self.roles) ? size(self.roles) : 0) + (has(self.roleMappings)\
                     \ ? size(self.roleMappings) : 0) + (has(self.indices) ? size(self.indices)\
                     \ : 0) <= 500"
-              description: "What the cluster must contain: at most 500 objects, 500\
-                \ settings and 1 MB. Bodies are those of the REST API of Elasticsearch,\
-                \ and are passed on unchanged, except for the name of this resource\
-                \ in _meta or metadata."
             status:
+              description: "What is applied, and what is not. Set by the operator;\
+                \ do not edit."
               properties:
                 applied:
                   description: "How many of them need no change, and have no problem."
@@ -347,15 +353,9 @@ spec:
                     type: object
                   type: array
               type: object
-              description: "What is applied, and what is not. Set by the operator;\
-                \ do not edit."
               default:
                 observedGeneration: -1
           type: object
-          description: "Settings, templates, pipelines, policies, roles and indices\
-            \ inside a cluster. The operator applies them, and repairs changes by\
-            \ others within five minutes. It never deletes, replaces or closes an\
-            \ index."
           required:
             - spec
       served: true

@@ -46,8 +46,10 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: An Elasticsearch cluster.
           properties:
             spec:
+              description: The desired state of the cluster.
               properties:
                 auth:
                   description: "Additional users and roles. The password of the built-in\
@@ -1217,8 +1219,8 @@ spec:
                     \ it again with the new name"
                   rule: has(self.clusterName) == has(oldSelf.clusterName) && (!has(self.clusterName)
                     || self.clusterName == oldSelf.clusterName)
-              description: The desired state of the cluster.
             status:
+              description: The observed state. Set by the operator; do not edit.
               properties:
                 autoscaling:
                   description: "One entry for each pool with autoscaling: its size,\
@@ -1455,7 +1457,6 @@ spec:
                     \ it waits for nothing."
                   type: string
               type: object
-              description: The observed state. Set by the operator; do not edit.
               default:
                 observedGeneration: -1
           type: object
@@ -1517,7 +1518,6 @@ spec:
                 \ && has(oldSelf.spec.http.tls.disabled) && oldSelf.spec.http.tls.disabled)\
                 \ || !has(oldSelf.status) || !has(oldSelf.status.plan) || oldSelf.status.plan.all(n,\
                 \ has(n.state) && n.state == 'Absent')"
-          description: An Elasticsearch cluster.
           required:
             - spec
       served: true

@@ -41,8 +41,12 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "The login of an application in an ElasticCluster. The operator\
+            \ writes the address, the password or API key, and the certificate authority\
+            \ to one Secret, and keeps them valid."
           properties:
             spec:
+              description: "The cluster, the roles and the Secret of an application."
               properties:
                 clusterRef:
                   description: The cluster.
@@ -137,8 +141,8 @@ spec:
                 - clusterRef
                 - roles
               type: object
-              description: "The cluster, the roles and the Secret of an application."
             status:
+              description: The observed state. Set by the operator; do not edit.
               properties:
                 conditions:
                   description: "Ready: every node accepts the login in the Secret,\
@@ -200,7 +204,6 @@ spec:
                     \ or an API key."
                   type: string
               type: object
-              description: The observed state. Set by the operator; do not edit.
               default:
                 observedGeneration: -1
           type: object
@@ -208,9 +211,6 @@ spec:
             - message: "metadata.name must have at most 63 characters: it is the value\
                 \ of a label"
               rule: size(self.metadata.name) <= 63
-          description: "The login of an application in an ElasticCluster. The operator\
-            \ writes the address, the password or API key, and the certificate authority\
-            \ to one Secret, and keeps them valid."
           required:
             - spec
       served: true

@@ -47,8 +47,12 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Optimizes, closes and deletes the old indices of a cluster,\
+            \ one at a time. An index is deleted only if a snapshot has all of its\
+            \ documents, unless allowDeletionWithoutSnapshot is true."
           properties:
             spec:
+              description: "Which indices, and what happens to them at which age."
               properties:
                 age:
                   description: "From when the age of an index counts. Default: from\
@@ -302,8 +306,9 @@ spec:
                     \ closed index cannot be read"
                   rule: '!has(self.age) || !has(self.age.from) || self.age.from !=
                     ''LastWrite'' || !has(self.rules.closeAfter) || !has(self.rules.deleteAfter)'
-              description: "Which indices, and what happens to them at which age."
             status:
+              description: "What was done, and what comes next. Set by the operator;\
+                \ do not edit."
               properties:
                 cluster:
                   description: "The cluster: the name of an ElasticCluster, or the\
@@ -429,14 +434,9 @@ spec:
                   description: The metadata.generation to which this status belongs.
                   type: integer
               type: object
-              description: "What was done, and what comes next. Set by the operator;\
-                \ do not edit."
               default:
                 observedGeneration: -1
           type: object
-          description: "Optimizes, closes and deletes the old indices of a cluster,\
-            \ one at a time. An index is deleted only if a snapshot has all of its\
-            \ documents, unless allowDeletionWithoutSnapshot is true."
           required:
             - spec
       served: true

@@ -38,8 +38,11 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Kibana for one Elasticsearch cluster. It starts when the cluster\
+            \ answers, and follows its version."
           properties:
             spec:
+              description: The desired state of Kibana.
               properties:
                 basePath:
                   description: "Path under which an Ingress or another proxy shows\
@@ -482,8 +485,8 @@ spec:
                     || !isQuantity(string(self.resources.requests.memory)) || !isQuantity(string(self.resources.limits.memory))
                     || quantity(string(self.resources.requests.memory)).compareTo(quantity(string(self.resources.limits.memory)))
                     <= 0'
-              description: The desired state of Kibana.
             status:
+              description: The observed state. Set by the operator; do not edit.
               properties:
                 conditions:
                   description: "Ready: all pods answer requests. Reconciling: a change\
@@ -546,7 +549,6 @@ spec:
                     \ (RFC 3339)."
                   type: string
               type: object
-              description: The observed state. Set by the operator; do not edit.
               default:
                 observedGeneration: -1
           type: object
@@ -556,8 +558,6 @@ spec:
                 \ is named after it"
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') &&\
                 \ size(self.metadata.name) <= 40"
-          description: "Kibana for one Elasticsearch cluster. It starts when the cluster\
-            \ answers, and follows its version."
           required:
             - spec
       served: true

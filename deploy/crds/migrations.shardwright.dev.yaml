@@ -45,8 +45,11 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Copies documents from one cluster to another by snapshots,\
+            \ compares them, and can switch the application to the target."
           properties:
             spec:
+              description: "The source, the target, and the repository between them."
               properties:
                 cutover:
                   description: "How the application is switched to the target. Default:\
@@ -678,8 +681,9 @@ spec:
                 - message: "a cutover needs a comparison: set verification to Counts\
                     \ or CountsAndSamples, or remove cutover"
                   rule: '!has(self.cutover) || self.verification != ''None'''
-              description: "The source, the target, and the repository between them."
             status:
+              description: The progress and the result. Set by the operator; do not
+                edit.
               properties:
                 blockedAt:
                   description: Since when writes to the source are blocked (RFC 3339).
@@ -842,8 +846,6 @@ spec:
                     \ for nothing."
                   type: string
               type: object
-              description: The progress and the result. Set by the operator; do not
-                edit.
               default:
                 observedGeneration: -1
           type: object
@@ -873,8 +875,6 @@ spec:
                 && (!has(self.spec.indexSettings) || self.spec.indexSettings == oldSelf.spec.indexSettings)
                 && has(self.spec.verification) == has(oldSelf.spec.verification) &&
                 (!has(self.spec.verification) || self.spec.verification == oldSelf.spec.verification))'
-          description: "Copies documents from one cluster to another by snapshots,\
-            \ compares them, and can switch the application to the target."
           required:
             - spec
       served: true

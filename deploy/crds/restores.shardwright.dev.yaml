@@ -48,8 +48,12 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Restores indices from a snapshot, once. Succeeded: the indices\
+            \ are restored, and the number of their documents is as expected. The\
+            \ message names indices that could not be compared."
           properties:
             spec:
+              description: "What is restored, where to, and how it is checked."
               properties:
                 clusterRef:
                   description: "The ElasticCluster into which the snapshot is restored.\
@@ -320,8 +324,9 @@ spec:
                 - message: "verification CountsAndSamples needs snapshotRef: only\
                     \ a Snapshot resource has the hashes of documents"
                   rule: self.verification != 'CountsAndSamples' || has(self.snapshotRef)
-              description: "What is restored, where to, and how it is checked."
             status:
+              description: The progress and the result. Set by the operator; do not
+                edit.
               properties:
                 bytes:
                   description: Progress by bytes.
@@ -539,8 +544,6 @@ spec:
                     \ for nothing."
                   type: string
               type: object
-              description: The progress and the result. Set by the operator; do not
-                edit.
               default:
                 observedGeneration: -1
           type: object
@@ -550,9 +553,6 @@ spec:
                 \ a new Restore"
               rule: '!has(oldSelf.status) || !has(oldSelf.status.startedAt) || self.spec
                 == oldSelf.spec'
-          description: "Restores indices from a snapshot, once. Succeeded: the indices\
-            \ are restored, and the number of their documents is as expected. The\
-            \ message names indices that could not be compared."
           required:
             - spec
       served: true

@@ -44,8 +44,13 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "A snapshot repository of one cluster. Ready: it is registered,\
+            \ and every node of the cluster has written to it and read from it (with\
+            \ readOnly: read from it)."
           properties:
             spec:
+              description: "On which cluster the repository is registered, and where\
+                \ it stores snapshots."
               properties:
                 allowSecondWriter:
                   description: "true: the cluster may write although another cluster\
@@ -432,9 +437,8 @@ spec:
                   message: "name cannot change: create a new SnapshotRepository"
                   rule: has(self.name) == has(oldSelf.name) && (!has(self.name) ||
                     self.name == oldSelf.name)
-              description: "On which cluster the repository is registered, and where\
-                \ it stores snapshots."
             status:
+              description: The observed state. Set by the operator; do not edit.
               properties:
                 cluster:
                   description: "The cluster: the name of an ElasticCluster, or the\
@@ -515,7 +519,6 @@ spec:
                     \ the cluster writes."
                   type: string
               type: object
-              description: The observed state. Set by the operator; do not edit.
               default:
                 observedGeneration: -1
           type: object
@@ -523,9 +526,6 @@ spec:
             - message: "metadata.name cannot be the name of the repository in Elasticsearch:\
                 \ set spec.name"
               rule: "has(self.spec.name) || self.metadata.name.matches('^[a-z0-9][-a-z0-9.]*$')"
-          description: "A snapshot repository of one cluster. Ready: it is registered,\
-            \ and every node of the cluster has written to it and read from it (with\
-            \ readOnly: read from it)."
           required:
             - spec
       served: true

@@ -48,8 +48,12 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Takes a snapshot, once. Succeeded: the snapshot contains all\
+            \ shards, and the documents of each index were counted, so that a Restore\
+            \ can compare them."
           properties:
             spec:
+              description: "What the snapshot contains, and where it is stored."
               properties:
                 deletionPolicy:
                   description: "Delete: deleting this resource or its namespace also\
@@ -126,8 +130,9 @@ spec:
               required:
                 - repositoryRef
               type: object
-              description: "What the snapshot contains, and where it is stored."
             status:
+              description: The progress and the result. Set by the operator; do not
+                edit.
               properties:
                 bytes:
                   description: Bytes that this snapshot adds to the repository.
@@ -250,14 +255,9 @@ spec:
                     \ for nothing."
                   type: string
               type: object
-              description: The progress and the result. Set by the operator; do not
-                edit.
               default:
                 observedGeneration: -1
           type: object
-          description: "Takes a snapshot, once. Succeeded: the snapshot contains all\
-            \ shards, and the documents of each index were counted, so that a Restore\
-            \ can compare them."
           required:
             - spec
           x-kubernetes-validations:

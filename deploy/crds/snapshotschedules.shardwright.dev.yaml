@@ -47,8 +47,12 @@ spec:
       name: v1alpha1
       schema:
         openAPIV3Schema:
+          description: "Takes snapshots at fixed times, deletes old ones, and can\
+            \ restore the newest one regularly to test it."
           properties:
             spec:
+              description: "When snapshots are taken, what they contain, and how long\
+                \ they are kept."
               properties:
                 concurrencyPolicy:
                   default: Forbid
@@ -393,9 +397,9 @@ spec:
                 - schedule
                 - template
               type: object
-              description: "When snapshots are taken, what they contain, and how long\
-                \ they are kept."
             status:
+              description: "Past runs, and the next ones. Set by the operator; do\
+                \ not edit."
               properties:
                 clearedDrill:
                   description: The newest drill whose restored indices are deleted.
@@ -569,8 +573,6 @@ spec:
                   description: The metadata.generation to which this status belongs.
                   type: integer
               type: object
-              description: "Past runs, and the next ones. Set by the operator; do\
-                \ not edit."
               default:
                 observedGeneration: -1
           type: object
@@ -581,8 +583,6 @@ spec:
             - message: "metadata.name must begin with a letter and contain only lower-case\
                 \ letters, digits and -: the cluster of a drill is named after it"
               rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
-          description: "Takes snapshots at fixed times, deletes old ones, and can\
-            \ restore the newest one regularly to test it."
           required:
             - spec
       served: true
