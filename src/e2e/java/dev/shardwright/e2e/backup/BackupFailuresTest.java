@@ -26,10 +26,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each failure is reported precisely, ends or recovers, and leaves the cluster unchanged. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONGEST + 2)
 @DisplayName("Failures")
 class BackupFailuresTest {

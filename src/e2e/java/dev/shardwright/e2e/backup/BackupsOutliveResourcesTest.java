@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deleting all resources does not delete backups, or repositories that users registered in Elasticsearch. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 9)
 @DisplayName("Backups and repositories of users stay in Elasticsearch")
 class BackupsOutliveResourcesTest {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Resources can be deleted in any order, and no finalizer blocks the deletion. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONG + 5)
 @DisplayName("Deletion in any order")
 class DeletionOrderTest {
@@ -46,7 +47,6 @@ class DeletionOrderTest {
                 List.of(Restore.class, Snapshot.class, SnapshotRepository.class, ElasticCluster.class));
     }
 
-    @Tag("full")
     @ParameterizedTest(name = "deletion in any order: {0}")
     @MethodSource("otherOrders")
     void noFinalizerHangsInOtherOrders(

@@ -24,10 +24,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Takes a snapshot of an external cluster to an S3 server. */
 @EndToEnd
+@Tag("full")
 @OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 7)

@@ -26,10 +26,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node for logs, which has data streams and no other index of a user. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 16)
 @DisplayName("Only data streams")
 class OnlyDataStreamsTest {

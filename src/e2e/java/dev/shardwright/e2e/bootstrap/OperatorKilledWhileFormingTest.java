@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** If the operator is killed at any time while a cluster forms, exactly one cluster forms and becomes green. */
 @EndToEnd
+@Tag("full")
 @OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 2)
@@ -61,7 +62,6 @@ class OperatorKilledWhileFormingTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("two operator replicas, the leader killed while the cluster forms: one UUID, green")
     void leaderKilled(TestNamespaces namespaces, Operator operator) {
         operator.scale(2);
@@ -74,7 +74,6 @@ class OperatorKilledWhileFormingTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("operator killed once in each of 10 formations, at random: one UUID, green")
     void tenFormations(TestNamespaces namespaces, Operator operator) {
         int kills = 0;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The quickstart sample becomes green, and not much more slowly than the same StatefulSets without an operator. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 1)
 @Tag(EndToEnd.MEASURES)
 @Isolated("compares times")

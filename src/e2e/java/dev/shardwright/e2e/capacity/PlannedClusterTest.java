@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the command {@code plan} of the operator's jar, and the cluster that it generates. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 17)
 @DisplayName("Plan")
 class PlannedClusterTest {
@@ -37,7 +38,6 @@ class PlannedClusterTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("plan: the cluster for daily analytics, scaled down, becomes green")
     void plannedClusterIsGreen(TestNamespaces namespaces) throws Exception {
         Process process = plan((DAILY_ANALYTICS + " -o yaml").split(" ", -1));

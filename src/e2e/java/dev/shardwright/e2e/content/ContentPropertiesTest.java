@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * CONTENT_STEPS makes the run longer. CONTENT_SEED is the seed of the first story, and repeats that of a failure.
  */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONG + 6)
 @DisplayName("The rules of a ClusterContent")
 class ContentPropertiesTest {

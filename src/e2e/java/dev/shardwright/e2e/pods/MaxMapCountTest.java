@@ -19,11 +19,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** An init container raises vm.max_map_count. Without it, a condition explains the failure. */
 @EndToEnd
+@Tag("full")
 @Disturbs(Disturbance.HOSTS)
 @Order(EndToEnd.SHORT + 4)
 @Isolated("changes a setting of the hosts")

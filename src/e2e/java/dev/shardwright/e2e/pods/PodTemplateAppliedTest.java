@@ -12,10 +12,12 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A manifest that was written for another operator. Tests the parts that need running pods. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 13)
 @DisplayName("podTemplate is applied as written")
 class PodTemplateAppliedTest {

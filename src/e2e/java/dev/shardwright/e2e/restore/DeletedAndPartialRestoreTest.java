@@ -26,10 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A deleted or partial restore leaves no index in an intermediate state. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 11)
 @DisplayName("Restores")
 class DeletedAndPartialRestoreTest {

@@ -21,10 +21,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Indices as in production: with rollover aliases, allocation filters and blocks, and system indices. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONGEST + 5)
 @DisplayName("Real indices")
 class RealIndicesTest {

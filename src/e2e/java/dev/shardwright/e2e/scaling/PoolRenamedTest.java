@@ -20,10 +20,12 @@ import dev.shardwright.e2e.harness.WrittenIndex;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two changes affect the same nodes: a blocked restart, and a new name for their pool. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONG + 2)
 @DisplayName("Pool renamed while a config change is pending on it")
 class PoolRenamedTest {

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A red index blocks an upgrade until the user overrides the rule. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.LONG + 3)
 @DisplayName("Upgrade blocked by a red index")
 class BlockedUpgradeTest {

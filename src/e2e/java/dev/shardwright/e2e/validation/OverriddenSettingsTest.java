@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Overrides of operator-owned settings that need running pods to test. BadInputTest covers those that validation rejects. */
 @EndToEnd
+@Tag("full")
 @Order(EndToEnd.SHORT + 10)
 @DisplayName("Settings that the operator needs cannot be overridden by accident")
 class OverriddenSettingsTest {
@@ -47,7 +48,6 @@ class OverriddenSettingsTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("TLS of the HTTP port is switched off while the cluster hibernates")
     void tls(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("owned");

@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resources that the API server accepts but the model classes cannot represent, with the deployed operator. */
 @EndToEnd
+@Tag("full")
 @OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @Order(EndToEnd.SHORT + 8)
