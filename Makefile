@@ -72,6 +72,7 @@ e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS
 .PHONY: verify
 verify: ## Runs every check on the last commit, for hours, and continues where it was stopped. SHARD=1/2 runs half of them
 	@dev/require-linux "make verify"
+	$(foreach name,$(filter-out COMMIT SHARD ONLY RESULTS,$(.VARIABLES)),$(if $(filter command,$(origin $(name))),$(error make verify does not know $(name). Use COMMIT, SHARD, ONLY or RESULTS)))
 	@python3 -B dev/verify/verify.py $(if $(COMMIT),--commit='$(COMMIT)') $(if $(SHARD),--shard='$(SHARD)') $(if $(ONLY),--only='$(ONLY)') $(if $(RESULTS),--results='$(RESULTS)')
 
 .PHONY: bench

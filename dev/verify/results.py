@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 LONGEST_NOTE = 200
-OUTCOMES = ("failed", "not run", "skipped", "passed")
+OUTCOMES = ("failed", "skipped", "passed", "not run")
 
 
 @dataclass(frozen=True)

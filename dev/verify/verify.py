@@ -23,6 +23,9 @@ IGNORED_VARIABLES = {
     "TESTS", "WITHOUT", "SEED", "RUNS", "CONTENT_SEED", "CONTENT_STEPS",
 }  # fmt: skip
 
+# If this program is killed, the kernel sends HUP. Otherwise the check would go on beside the next make verify.
+END_WITH_PARENT = 'trap "kill 0" HUP; env --default-signal=INT,QUIT bash -c "$1" & wait $!'
+
 
 def git(*arguments: str | Path) -> str:
     return subprocess.run(["git", *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
@@ -69,6 +72,8 @@ def select(names: list[str], shard: str, only: str) -> list[str]:
         if not any(fnmatchcase(name, pattern) for name in names):
             sys.exit(f"ONLY: '{pattern}' is no check of dev/verify/checks.txt and no class of src/e2e/java.")
     chosen = [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
+    if len(chosen) < int(numbers[1]):
+        sys.exit(f"SHARD={shard}: nothing is left for this machine. Use at most {len(chosen)} machines.")
     return chosen[int(numbers[1]) - 1 :: int(numbers[2])]
 
 
@@ -77,7 +82,7 @@ def execute(command: str, clone: Path, log: Path, **variables: str) -> str | Non
     environment = {key: value for key, value in os.environ.items() if key not in IGNORED_VARIABLES} | variables
     with log.open("a") as output:
         process = subprocess.Popen(
-            ["bash", "-c", command],
+            ["setpriv", "--pdeathsig", "HUP", "bash", "-c", END_WITH_PARENT, "bash", command],
             cwd=clone,
             env=environment,
             stdin=subprocess.DEVNULL,
@@ -126,7 +131,10 @@ def verify(commit: str, shard: str, only: str, folder: Path) -> bool:
     names = [*checks, *find_classes(clone)]
     chosen = select(names, shard, only)
     results = Results(folder / commit[:8])
-    results.folder.mkdir(parents=True, exist_ok=True)
+    try:
+        results.folder.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        sys.exit(f"RESULTS={folder}: {error.strerror}. Name a folder that you can write to.")
     left = [name for name in chosen if not results.read(name).is_done]
     print(f"Commit {commit[:8]}: {len(left)} of {len(chosen)} checks and classes are left to run.", flush=True)
     try:

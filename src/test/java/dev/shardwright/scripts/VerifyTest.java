@@ -28,6 +28,7 @@ class VerifyTest {
                 [ "$1" = e2e-full ] || { echo "$1" >>"$WORK/ran"; [ "$1" != "$FAILS" ]; exit; }
                 for class in $(echo "${2#TESTS=}" | tr , ' '); do
                   [ "$class" != "$STOPS" ] || { kill "$(cat "$WORK/pid")"; exec tail -f /dev/null; }
+                  [ "$class" != "$KILLS" ] || exec flock "$WORK/check" sh -c 'kill -9 "$(cat "$WORK/pid")"; tail -f /dev/null'
                   [ "$class" != "$VANISHES" ] || continue
                   echo "$class" >>"$WORK/ran"
                   [ "$class" = "$FAILS" ] && failed='"a | b"' || failed=
@@ -85,6 +86,15 @@ class VerifyTest {
     }
 
     @Test
+    void aCheckEndsWithAKilledRun() throws Exception {
+        scripts.set("KILLS", "ATest");
+
+        assertThat(verify("").code()).isNotZero();
+        assertThat(inProject("test -e ../check; flock --wait 20 ../check true").code())
+                .isZero();
+    }
+
+    @Test
     void shardsRunEverythingOnceAndTheirFoldersCanBeCopiedTogether() throws Exception {
         assertThat(verify("--shard=1/2").code()).isZero();
         assertThat(page()).contains("is not verified");
@@ -107,7 +117,16 @@ class VerifyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--shard=0/2", "--shard=3/2", "--shard=2", "--only=CTest", "--commit=nothing"})
+    @ValueSource(
+            strings = {
+                "--shard=0/2",
+                "--shard=3/2",
+                "--shard=2",
+                "--shard=5/5",
+                "--results=/dev/null",
+                "--only=CTest",
+                "--commit=nothing"
+            })
     void aWrongChoiceIsNamedAndRunsNothing(String option) throws Exception {
         Result result = verify(option);
 

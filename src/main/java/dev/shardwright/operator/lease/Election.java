@@ -71,7 +71,7 @@ public final class Election {
                 if (isRefusal(e)) {
                     throw e;
                 }
-                LOG.warn("the API server does not answer yet: {}", e.getMessage());
+                LOG.warn("the lease cannot be read yet: {}", e.getMessage());
                 Thread.sleep(times.retry());
             }
         }
