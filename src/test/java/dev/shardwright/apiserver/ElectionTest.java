@@ -128,7 +128,8 @@ class ElectionTest {
         Future<Boolean> acquired = other.waits();
         leader.awaitRenewals(5);
         assertThat(acquired).isNotDone();
-        assertThat(other.verbs()).containsExactly("get");
+        // The API server can end a watch at any time, and logs it then.
+        assertThat(other.verbs()).containsOnlyOnce("get").isSubsetOf("get", "watch");
 
         leader.election.resign();
 
