@@ -1,5 +1,5 @@
 # Snapshots in a service with an S3 API, such as MinIO or Ceph: its own endpoint, the bucket in the path, static keys.
-# Nodes verify its certificate with the public certificate authorities of Java.
+# For a private certificate authority, create a Secret with the key ca.crt, and name it in caSecretName.
 # The nodes restart once to load the keys. It uses the cluster of quickstart.yaml. Replace the keys, endpoint and bucket before you apply it.
 apiVersion: v1
 kind: Secret
@@ -20,6 +20,7 @@ spec:
     endpoint: https://minio.example.org:9000
     basePath: minio
     pathStyleAccess: true
+    # caSecretName: minio-ca
     credentials: {type: Static, secretName: minio-keys}
 ---
 apiVersion: shardwright.dev/v1alpha1

@@ -46,8 +46,12 @@ export function schedulesOf({metadata}, schedules, repositories) {
     return schedules.filter(({spec, metadata: {namespace}}) => namespace === metadata.namespace && own.includes(spec.template.spec.repositoryRef.name));
 }
 
+const isInDoubt = ({status}) => status?.inDoubt > 0 && status.inDoubt === status.kept;
+
 function lastRun(schedules, field) {
-    const times = schedules.map(({status}) => status?.[field]?.at).filter(Boolean).sort();
+    const trusted = schedules.filter(schedule => !isInDoubt(schedule));
+    if (schedules.length && !trusted.length) return badge('bad', 'in doubt');
+    const times = trusted.map(({status}) => status?.[field]?.at).filter(Boolean).sort();
     return schedules.length ? ago(times.at(-1)) ?? badge('warn', 'never') : undefined;
 }
 

@@ -84,6 +84,8 @@ export function state(resource) {
     if (resource.metadata.deletionTimestamp) return {tone: 'busy', text: 'Being deleted'};
     if (isOutdated(resource)) return {tone: 'unknown', text: resource.status?.observedGeneration > 0 ? 'Change not read yet' : 'No status yet'};
     if (stalled?.status === 'True') return because('bad', stalled);
+    const doubt = condition(resource, 'Trusted');
+    if (doubt) return because(ended ? 'warn' : 'bad', doubt);
     if (ended) return because(finished(ended), ended);
     if (!ready) return {tone: 'unknown', text: 'No status yet'};
     const isCluster = resource.kind === 'ElasticCluster';

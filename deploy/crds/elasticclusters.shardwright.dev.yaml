@@ -1122,6 +1122,7 @@ spec:
                           - OnlyCopyOfShard
                           - ReplacementsNotJoined
                           - ShutdownInProgress
+                          - SnapshotRunning
                           - UpgradeBlocked
                           - DrainCanEnd
                           - HealthAllows
@@ -1422,6 +1423,11 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - node
+                snapshotsRunningSince:
+                  description: "Since when snapshots or restores run without a pause\
+                    \ (RFC 3339). For 12 hours from then, no node that they need is\
+                    \ stopped, and no pod can be evicted. Absent if none runs."
+                  type: string
                 trials:
                   description: "One entry for each pool whose changed pod template\
                     \ is tried, until its nodes have it."

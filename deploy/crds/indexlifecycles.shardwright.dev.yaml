@@ -232,6 +232,12 @@ spec:
                     \ index is opened for this, so that the next snapshot can count\
                     \ its documents."
                   properties:
+                    proof:
+                      description: "true: each index is first restored from the snapshot\
+                        \ under another name, and its documents are counted. This\
+                        \ needs disk space for one copy of its primary shards. Default\
+                        \ false."
+                      type: boolean
                     scheduleName:
                       description: Name of a SnapshotSchedule in this namespace that
                         takes snapshots of the same cluster. Its retention decides

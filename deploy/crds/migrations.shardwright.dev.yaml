@@ -260,6 +260,19 @@ spec:
                             - message: "s3.bucket must be only the name of the bucket,\
                                 \ without s3:// and path: put the path into basePath"
                               rule: "self.matches('^[a-zA-Z0-9][-a-zA-Z0-9._]*[a-zA-Z0-9]$')"
+                        caSecretName:
+                          description: "Secret with ca.crt: the certificate authorities\
+                            \ of the endpoint, in PEM format. The nodes of an ElasticCluster\
+                            \ trust them in addition to the public ones, and restart\
+                            \ when they change. For an external cluster, its administrator\
+                            \ must add them."
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                            - message: "this is not a valid name of a Kubernetes object:\
+                                \ use only lower-case letters, digits, - and ."
+                              rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
                         client:
                           description: "Name of the S3 client in the keystore (s3.client.<name>.access_key).\
                             \ Default: on an ElasticCluster with Static credentials\

@@ -211,6 +211,29 @@ spec:
                     maxLength: 255
                   maxItems: 1000
                   type: array
+                latest:
+                  description: Limits the snapshots from which _latest chooses.
+                  properties:
+                    before:
+                      description: "Only snapshots that had ended at this time, for\
+                        \ example 2026-11-22T09:30:00Z."
+                      maxLength: 40
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "latest.before needs date, time and zone, for example\
+                            \ 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00"
+                          rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
+                    scheduleName:
+                      description: Only snapshots that a SnapshotSchedule of this
+                        name has taken. It need not exist any more.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "this is not a valid name of a Kubernetes object:\
+                            \ use only lower-case letters, digits, - and ."
+                          rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                  type: object
                 lifecyclePolicies:
                   description: "Index lifecycle policies (ILM). Remove (default):\
                     \ the restored indices have none, so that Elasticsearch does not\
@@ -277,8 +300,9 @@ spec:
                   type: object
                 snapshot:
                   description: "Name of a snapshot in the repository, for one without\
-                    \ a Snapshot resource. _latest: the newest complete one when the\
-                    \ Restore begins. Either this or snapshotRef."
+                    \ a Snapshot resource. _latest: the newest complete one that has\
+                    \ the indices when the Restore begins, and is not in doubt. Either\
+                    \ this or snapshotRef."
                   maxLength: 255
                   minLength: 1
                   type: string
@@ -324,6 +348,9 @@ spec:
                 - message: "verification CountsAndSamples needs snapshotRef: only\
                     \ a Snapshot resource has the hashes of documents"
                   rule: self.verification != 'CountsAndSamples' || has(self.snapshotRef)
+                - message: "latest needs snapshot: _latest, and no snapshotRef"
+                  rule: '!has(self.latest) || (has(self.snapshot) && self.snapshot
+                    == ''_latest'')'
             status:
               description: The progress and the result. Set by the operator; do not
                 edit.
@@ -338,6 +365,10 @@ spec:
                       description: Total number of bytes.
                       type: integer
                   type: object
+                choice:
+                  description: "For _latest: what another snapshot has in addition,\
+                    \ or why a newer one was not chosen."
+                  type: string
                 cluster:
                   description: The cluster into which the snapshot is restored.
                   type: string
@@ -458,6 +489,13 @@ spec:
                   type: object
                 snapshot:
                   description: Name of the snapshot in the repository.
+                  type: string
+                snapshotSelection:
+                  description: "Identifies spec.indices of the Snapshot that took\
+                    \ it, if that is known."
+                  type: string
+                snapshotTime:
+                  description: When the snapshot began (RFC 3339).
                   type: string
                 startedAt:
                   description: When the first change was made to the cluster (RFC

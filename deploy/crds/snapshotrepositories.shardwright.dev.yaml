@@ -41,6 +41,9 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Problem
+          type: string
+          jsonPath: ".status.conditions[?(@.type=='Trusted')].reason"
       name: v1alpha1
       schema:
         openAPIV3Schema:
@@ -318,6 +321,19 @@ spec:
                         - message: "s3.bucket must be only the name of the bucket,\
                             \ without s3:// and path: put the path into basePath"
                           rule: "self.matches('^[a-zA-Z0-9][-a-zA-Z0-9._]*[a-zA-Z0-9]$')"
+                    caSecretName:
+                      description: "Secret with ca.crt: the certificate authorities\
+                        \ of the endpoint, in PEM format. The nodes of an ElasticCluster\
+                        \ trust them in addition to the public ones, and restart when\
+                        \ they change. For an external cluster, its administrator\
+                        \ must add them."
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "this is not a valid name of a Kubernetes object:\
+                            \ use only lower-case letters, digits, - and ."
+                          rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
                     client:
                       description: "Name of the S3 client in the keystore (s3.client.<name>.access_key).\
                         \ Default: on an ElasticCluster with Static credentials the\
@@ -440,13 +456,19 @@ spec:
             status:
               description: The observed state. Set by the operator; do not edit.
               properties:
+                checkRequestedBy:
+                  description: The resource after whose failure the repository is
+                    checked again.
+                  type: string
                 cluster:
                   description: "The cluster: the name of an ElasticCluster, or the\
                     \ host of an external one."
                   type: string
                 conditions:
                   description: "Ready: registered, verified by every node of the cluster,\
-                    \ and its snapshots can be read. Stalled: a user must do something."
+                    \ and its snapshots can be read. Trusted: False while all its\
+                    \ snapshots are in doubt, otherwise absent. Stalled: a user must\
+                    \ do something."
                   items:
                     properties:
                       lastTransitionTime:
@@ -479,6 +501,54 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                doubt:
+                  description: The evidence that the storage has lost data. Absent
+                    if there is none.
+                  properties:
+                    allIndices:
+                      description: "true: the indices are not known, or more than\
+                        \ 500. A whole snapshot must be restored."
+                      type: boolean
+                    cause:
+                      description: The error.
+                      type: string
+                    foundAt:
+                      description: When data last could not be read (RFC 3339).
+                      type: string
+                    foundBy:
+                      description: Kind and name of the resource that found this.
+                      type: string
+                    indices:
+                      description: The indices that must be restored before snapshots
+                        are trusted again.
+                      items:
+                        type: string
+                      type: array
+                    location:
+                      description: Digest of the storage location.
+                      type: string
+                    readSnapshot:
+                      description: The newest snapshot from which such indices were
+                        restored. Older ones stay in doubt.
+                      type: string
+                    readSnapshotAt:
+                      description: When that snapshot began (RFC 3339).
+                      type: string
+                    selection:
+                      description: "Identifies spec.indices of the snapshots with\
+                        \ an error. Absent if it is not known, or differs."
+                      type: string
+                    snapshot:
+                      description: The snapshot that could not be read then.
+                      type: string
+                    takenAt:
+                      description: When the newest snapshot with an error began (RFC
+                        3339). Reading an older one proves nothing.
+                      type: string
+                    uuid:
+                      description: "UUID in the storage location, if it is known."
+                      type: string
+                  type: object
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer

@@ -41,6 +41,9 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Problem
+          type: string
+          jsonPath: ".status.conditions[?(@.type=='Trusted')].reason"
         - name: Waiting for
           type: string
           jsonPath: .status.waitingFor
@@ -149,7 +152,8 @@ spec:
                     \ False if it failed or lacks shards, Unknown until it has ended.\
                     \ Expired: the retention of the SnapshotSchedule deletes the snapshot\
                     \ from the repository, and then this resource; the status of the\
-                    \ schedule says what that waits for."
+                    \ schedule says what that waits for. Trusted: False while it is\
+                    \ in doubt, otherwise absent."
                   items:
                     properties:
                       lastTransitionTime:

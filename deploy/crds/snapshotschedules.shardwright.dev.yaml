@@ -81,8 +81,7 @@ spec:
                       description: "When the test runs: a cron expression, for example\
                         \ 0 5 * * 0. A drill is skipped if the previous one has not\
                         \ ended, or if what it created is not deleted yet. To end\
-                        \ a drill that hangs, delete its Restore (<schedule>-drill-<date>-<time>)\
-                        \ and the indices that it restored."
+                        \ a drill that hangs, delete its Restore (<schedule>-drill-<date>-<time>)."
                       maxLength: 100
                       minLength: 6
                       type: string
@@ -407,7 +406,7 @@ spec:
                 conditions:
                   description: "Ready: the schedule is valid and its repository is\
                     \ ready. Protected: the last run that has ended was successful,\
-                    \ and its snapshot exists."
+                    \ and its snapshot exists and is not in doubt."
                   items:
                     properties:
                       lastTransitionTime:
@@ -481,6 +480,9 @@ spec:
                       description: Its time zone.
                       type: string
                   type: object
+                inDoubt:
+                  description: How many of them are in doubt. Absent if none is.
+                  type: integer
                 kept:
                   description: How many successful snapshots of this schedule exist.
                   type: integer
@@ -489,7 +491,8 @@ spec:
                     was skipped (RFC 3339).
                   type: string
                 lastFailedDrill:
-                  description: The newest drill that failed or was skipped.
+                  description: The newest drill that failed or was skipped. A skipped
+                    one replaces a failed one only after another drill has passed.
                   properties:
                     at:
                       description: "When it ended, or when it was due if it has not\
@@ -549,6 +552,20 @@ spec:
                   description: Scheduled time of the last run that has started or
                     was skipped (RFC 3339).
                   type: string
+                lastSkippedDrill:
+                  description: "The newest drill that was skipped, and why."
+                  properties:
+                    at:
+                      description: "When it ended, or when it was due if it has not\
+                        \ ended (RFC 3339)."
+                      type: string
+                    message:
+                      description: "The result, or why it was skipped."
+                      type: string
+                    name:
+                      description: Name of the Snapshot or Restore.
+                      type: string
+                  type: object
                 lastSuccess:
                   description: The newest successful snapshot that exists.
                   properties:

@@ -206,6 +206,13 @@ spec:
           annotations:
             summary: 'SnapshotRepository {{ $labels.namespace }}/{{ $labels.name }} is not ready: no snapshots can be taken.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BackupTooOld.md
+        - alert: BackupInDoubt
+          expr: max by (namespace, name) (shardwright_snapshot_repository_in_doubt) == 1
+          for: 1m
+          labels: {severity: critical, kind: SnapshotRepository}
+          annotations:
+            summary: 'Data could not be read from SnapshotRepository {{ $labels.namespace }}/{{ $labels.name }}: its snapshots are in doubt.'
+            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BackupInDoubt.md
         # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck
           expr: |-
@@ -222,6 +229,7 @@ spec:
           expr: |-
             changes(count by (namespace, cluster) (shardwright_node_plan{intent!="Keep", rule!="Paused"})[1h:1m]) == 0
             unless on (namespace, cluster) elasticsearch_cluster_health_relocating_shards > 0
+            unless on (namespace, cluster) shardwright_node_plan{rule="SnapshotRunning"}
           for: 2h
           labels: {severity: warning, kind: ElasticCluster}
           annotations:

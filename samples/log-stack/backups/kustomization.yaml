@@ -10,4 +10,4 @@ patches:
   - target: {kind: IndexLifecycle}
     patch: |
       - {op: remove, path: /spec/allowDeletionWithoutSnapshot}
-      - {op: add, path: /spec/requireSnapshot, value: {scheduleName: nightly}}
+      - {op: add, path: /spec/requireSnapshot, value: {scheduleName: nightly, proof: true}}

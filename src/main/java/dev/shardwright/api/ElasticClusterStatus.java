@@ -57,7 +57,12 @@ public record ElasticClusterStatus(
         List<Condition> conditions,
 
         @JsonPropertyDescription("The last change of the spec that has restarted nodes, and its fields.")
-        RestartStatus lastRestart)
+        RestartStatus lastRestart,
+
+        @JsonPropertyDescription(
+                "Since when snapshots or restores run without a pause (RFC 3339). For 12 hours from then, no node that"
+                        + " they need is stopped, and no pod can be evicted. Absent if none runs.")
+        String snapshotsRunningSince)
         implements HasConditions {
 
     public ElasticClusterStatus {

@@ -22,5 +22,7 @@ public enum OverridableRule {
     /** An upgrade to another major version does not start if the check before it finds obstacles, or fails. */
     UpgradeBlocked,
     /** A node is not stopped before Elasticsearch reports its shutdown as complete. */
-    ShutdownInProgress
+    ShutdownInProgress,
+    /** No restart, removal, eviction or hibernation stops a node that a running snapshot or restore needs. */
+    SnapshotRunning
 }

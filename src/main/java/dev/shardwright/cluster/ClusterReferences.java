@@ -74,7 +74,7 @@ final class ClusterReferences {
     /** The Secrets of its repositories and Kibanas. */
     Set<String> secrets(ElasticCluster cluster) {
         return Stream.concat(
-                        repositories(cluster).stream().flatMap(r -> RepositoryKeys.secretName(r).stream()),
+                        repositories(cluster).stream().flatMap(r -> RepositoryKeys.secretNames(r).stream()),
                         kibanas(cluster).stream().map(KibanaNames::user))
                 .collect(Collectors.toSet());
     }

@@ -12,8 +12,8 @@ import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.index.LifecycleApi.IndexPolicy;
 import dev.shardwright.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.elasticsearch.index.LifecycleApi.NewestDate;
-import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.snapshot.TestCopies;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -64,7 +64,7 @@ record IndexFacts(
     static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec, RolloverTimes times) {
         IndexList all = cluster.require(api -> api.listIndices());
         List<DataStreamInfo> streams = cluster.ask(api -> api.dataStreams());
-        Selection selection = Selection.of(new Expressions(spec.indices()), all, streams, true);
+        Selection selection = Selection.of(TestCopies.withoutProofs(spec.indices()), all, streams, true);
         Predicate<String> ofUsers =
                 name -> !name.startsWith(".") || stream(name, streams).isPresent();
         List<IndexDetails> chosen = selection.indices().stream()

@@ -9,6 +9,8 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.snapshot.schedule.NewestSnapshot;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -42,11 +44,17 @@ final class KubernetesLifecycleReferences implements LifecycleReferences, Workfl
     }
 
     @Override
-    public SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle) {
+    public KubernetesApi api() {
+        return new ClientKubernetesApi(client);
+    }
+
+    @Override
+    public SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle, Optional<String> name) {
         String namespace = lifecycle.getMetadata().getNamespace();
         String schedule = lifecycle.getSpec().requireSnapshot().scheduleName();
         Optional<Snapshot> newest = NewestSnapshot.of(
                 schedule,
+                name,
                 client.resources(Snapshot.class)
                         .inNamespace(namespace)
                         .withLabel(Labels.SCHEDULE, schedule)

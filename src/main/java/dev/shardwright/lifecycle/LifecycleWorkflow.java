@@ -8,6 +8,8 @@ import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.lifecycle.RequiredSnapshot;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -45,6 +47,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final Duration AT_ONCE = Duration.ofMillis(1);
 
     private static final Duration BUSY = Duration.ofSeconds(20);
+    private static final Duration PROVING = Duration.ofSeconds(5);
     private static final Duration MERGING = Duration.ofMinutes(1);
 
     /** The pause while an index waits for the next snapshot. */
@@ -77,6 +80,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private final TargetCluster cluster;
     private final Map<String, Failure> failures;
     private final RolloverTimes rollovers;
+    private Optional<ProofRule> proof = Optional.empty();
 
     /** @param failures the changes that have failed, by {@link Step#key} */
     LifecycleWorkflow(
@@ -113,13 +117,21 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private void manage(ParsedSpec parsed) {
         failures.values().removeIf(failure -> !run.now().isBefore(failure.until()));
         Optional<IndexStep> merge = current(Action.Optimize).filter(this::isMerging);
+        proof = references.api().read(ProofRule.identity(run.resource())).map(ProofRule::new);
         LifecyclePlan plan = plan(parsed);
+        Optional<Step> proven = proof.flatMap(
+                found -> plan.steps().stream().filter(found::isFor).findFirst());
+        if (proof.isPresent() && !isUsable(proof.get(), proven, plan)) {
+            run.repeatAfter(PROVING);
+            return;
+        }
         if (merge.isPresent()) {
             run.write(report().starting(plan, merge.get()));
             run.repeatAfter(MERGING);
             return;
         }
-        Optional<Step> due = run.resource().getSpec().dryRun() ? Optional.empty() : plan.due(run.now());
+        Optional<Step> due =
+                run.resource().getSpec().dryRun() ? Optional.empty() : proven.or(() -> plan.due(run.now()));
         Optional<Instant> quiet = parsed.quietTime()
                 .filter(hours -> due.isPresent() && !hours.includes(run.now()))
                 .map(hours -> hours.next(run.now()));
@@ -139,6 +151,37 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         run.repeatAfter(AT_ONCE);
     }
 
+    /** Whether a proof has passed and is still needed. One that has failed, or is not needed, is deleted. */
+    private boolean isUsable(ProofRule found, Optional<Step> deletion, LifecyclePlan plan) {
+        Restore restore = found.restore();
+        boolean isNeeded = deletion.isPresent()
+                && demandsProof()
+                && !run.resource().getSpec().dryRun()
+                && !found.hasExpired(run.now());
+        if (restore.isMarkedForDeletion() || (isNeeded && !restore.hasFinished())) {
+            run.write(report().planned(
+                            plan, Optional.of("a copy is restored and counted first, see " + found.describe())));
+            return false;
+        }
+        if (isNeeded && found.hasPassed()) {
+            return true;
+        }
+        if (isNeeded) {
+            failed(
+                    deletion.get(),
+                    LifecycleReason.NotInSnapshot,
+                    "the proof has failed, and is repeated within an hour. " + found.describe(),
+                    LATEST);
+        }
+        references.api().delete(restore);
+        return false;
+    }
+
+    private boolean demandsProof() {
+        RequiredSnapshot required = run.resource().getSpec().requireSnapshot();
+        return required != null && required.proof();
+    }
+
     private ClusterHealth health() {
         return cluster.ask(DataApi::health);
     }
@@ -149,7 +192,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 spec,
                 parsed,
                 IndexFacts.read(cluster, spec, rollovers),
-                () -> references.requiredSnapshot(run.resource()),
+                () -> references.requiredSnapshot(run.resource(), proof.flatMap(ProofRule::snapshot)),
                 failures,
                 run.now());
     }
@@ -256,6 +299,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                         index, requiredSnapshot, documents.orElseThrow(), stored(requiredSnapshot)));
         if (blocker.isPresent()) {
             failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
+            return;
+        }
+        if (demandsProof()
+                && proof.filter(found -> found.isFor(step) && found.hasPassed()).isEmpty()) {
+            references.api().create(ProofRule.create(run.resource(), step));
             return;
         }
         rollovers.doubt(index.name());

@@ -4,8 +4,8 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.snapshot.repository.Registration;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.trust.TrustRule;
 import java.util.Optional;
 
 /** The snapshot that must have an index before it is deleted. */
@@ -46,17 +46,17 @@ sealed interface SnapshotLookup {
             return new Missing(schedule + " has no successful snapshot: see its status, or create it");
         }
         String name = newest.get().getMetadata().getName();
-        if (repository.isEmpty()) {
-            return new Missing("the SnapshotRepository of Snapshot " + name + " does not exist: create it again");
-        }
-        if (!lifecycle.getSpec().sharesClusterWith(repository.get().getSpec())) {
+        if (repository.isPresent()
+                && !lifecycle.getSpec().sharesClusterWith(repository.get().getSpec())) {
             return new Missing(schedule + " takes snapshots of another cluster: correct requireSnapshot.scheduleName");
         }
-        return RepositoryReadiness.whyNotReady(repository.get())
-                .<SnapshotLookup>map(Missing::new)
-                .orElseGet(() -> counts.<SnapshotLookup>map(
-                                known -> new Found(newest.get(), Registration.name(repository.get()), known))
-                        .orElseGet(() -> new Missing("the document counts of Snapshot " + name
-                                + " are missing: wait for the next snapshot")));
+        TrustRule trust = TrustRule.of(newest.get(), repository);
+        if (!trust.isGood()) {
+            return new Missing(trust.why());
+        }
+        return counts.<SnapshotLookup>map(
+                        known -> new Found(newest.get(), Registration.name(repository.orElseThrow()), known))
+                .orElseGet(() -> new Missing(
+                        "the document counts of Snapshot " + name + " are missing: wait for the next snapshot"));
     }
 }

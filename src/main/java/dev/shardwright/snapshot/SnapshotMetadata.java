@@ -1,6 +1,13 @@
 package dev.shardwright.snapshot;
 
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.trust.DoubtRule;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** What the operator writes into the metadata of a snapshot. */
 public final class SnapshotMetadata {
@@ -16,5 +23,33 @@ public final class SnapshotMetadata {
     /** The indices whose names do not show to which data stream they belong. */
     public static final String MEMBERS = Names.GROUP + "/members";
 
+    /**
+     * Identifies spec.indices. It begins with * for the whole cluster. A schedule that excludes the copies of its drills
+     * writes the value for its template into an annotation of this name.
+     */
+    public static final String SELECTION = Names.GROUP + "/selection";
+
     private SnapshotMetadata() {}
+
+    /** The value of {@link #SELECTION}. */
+    public static String selection(List<String> indices) {
+        boolean isOfCluster = indices.isEmpty()
+                || (indices.contains("*") && indices.stream().noneMatch(pattern -> pattern.startsWith("-")));
+        return (isOfCluster ? "*" : "") + Digest.shortOf(indices);
+    }
+
+    /** Whether a snapshot is known to be of the whole cluster. */
+    public static boolean isOfCluster(SnapshotInfo snapshot) {
+        return snapshot.metadata().getOrDefault(SELECTION, "").startsWith("*");
+    }
+
+    /** @param unknownStart is used if the server does not report the start */
+    public static DoubtRule.Source source(SnapshotInfo snapshot, Instant unknownStart) {
+        return new DoubtRule.Source(
+                snapshot.name(),
+                snapshot.start().orElse(unknownStart),
+                Optional.ofNullable(snapshot.metadata().get(SELECTION)),
+                isOfCluster(snapshot),
+                Set.copyOf(snapshot.indices()));
+    }
 }

@@ -112,6 +112,25 @@ elif [ -f "$own_hosts" ]; then
 fi
 mkdir -p "$config"/jvm.options.d
 install -m 0640 "$revision"/heap.options "$config"/jvm.options.d/heap.options
+# The S3 client uses the truststore of Java. A copy of it gets the authorities of the repositories.
+authorities=(/mnt/shardwright/secure-settings/.authority-*)
+if [ ${#authorities[@]} -gt 0 ]; then
+  jdk=${ES_JAVA_HOME:-$home/jdk}
+  install -m 0640 "$jdk"/lib/security/cacerts "$config"/.shardwright/cacerts || fail "s3.caSecretName needs the truststore of the JDK at $jdk: set ES_JAVA_HOME in the image"
+  number=0 pem=
+  for file in "${authorities[@]}"; do
+    # keytool reads only the first certificate of a file.
+    while IFS= read -r line || [ -n "$line" ]; do
+      pem+=$line$'\n'
+      [[ $line == -----END* ]] || continue
+      number=$((number + 1))
+      "$jdk"/bin/keytool -importcert -noprompt -alias "shardwright-$number" -keystore "$config"/.shardwright/cacerts -storepass changeit < <(printf %s "$pem") >/dev/null ||
+        fail "keytool could not add a certificate of s3.caSecretName to the truststore of the JDK at $jdk"
+      pem=
+    done <"$file"
+  done
+  printf '%s\n' "-Djavax.net.ssl.trustStore=$home/config/.shardwright/cacerts" -Djavax.net.ssl.trustStorePassword=changeit >"$config"/jvm.options.d/authorities.options
+fi
 for file in users users_roles roles.yml; do
   ln -sfn file-realm/$file "$config"/$file
 done

@@ -204,6 +204,10 @@ class AlertsTest {
                 Map.of(
                         condition("SnapshotRepository", "Ready", "True", "Verified"), "stale",
                         condition("SnapshotRepository", "Ready", "False", "WrongKey"), "1x90"));
+        fault(
+                2,
+                "BackupInDoubt critical",
+                Map.of("shardwright_snapshot_repository_in_doubt{namespace='prod',name='backups'}", "1x60"));
         fault(11, "OperatorStuck warning", Map.of(condition("Kibana", "Stalled", "True", "SecretMissing"), "1x60"));
         fault(
                 125,

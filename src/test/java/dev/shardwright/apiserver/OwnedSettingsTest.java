@@ -290,6 +290,7 @@ class OwnedSettingsTest extends OperatorTest {
                     s.autoscaling(),
                     s.certificates(),
                     s.conditions(),
+                    null,
                     null));
             return c;
         });

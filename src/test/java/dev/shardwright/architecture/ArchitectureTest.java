@@ -43,6 +43,7 @@ class ArchitectureTest {
                     "dev.shardwright..plan..",
                     "dev.shardwright..resources..",
                     "dev.shardwright.takeover.preflight..",
+                    "dev.shardwright.trust..",
                     "dev.shardwright.capacity..",
                     "dev.shardwright.convert..",
                     "dev.shardwright.cluster.autoscaling..")
@@ -172,10 +173,14 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.certificates..")
             .layer("kubernetes")
             .definedBy("dev.shardwright.kubernetes..")
+            .layer("trust")
+            .definedBy("dev.shardwright.trust..")
             .layer("version")
             .definedBy("dev.shardwright.version..")
             .layer("api")
             .definedBy("dev.shardwright.api..")
+            .whereLayer("trust")
+            .mayOnlyAccessLayers("kubernetes", "api")
             .whereLayer("version")
             .mayNotAccessAnyLayer()
             .whereLayer("operator")

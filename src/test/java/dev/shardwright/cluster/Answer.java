@@ -19,6 +19,7 @@ import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.kubernetes.Names;
 import java.time.Duration;
@@ -29,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds ElasticsearchFacts. By default, all nodes have joined, all masters vote, and the disks are empty. */
 public final class Answer {
@@ -55,7 +58,21 @@ public final class Answer {
     private WriteBlocks writeBlocks = WriteBlocks.NONE;
     private Optional<AllocationExplanation> explanation = Optional.empty();
 
+    private List<SnapshotActivity> snapshots = List.of();
+
     private Answer() {}
+
+    /** A snapshot has run for ten minutes, and these nodes still copy a shard. */
+    public Answer snapshotOn(String... names) {
+        snapshots = List.of(new SnapshotActivity(
+                false,
+                "nightly",
+                Optional.of(Fixtures.NOW.minusSeconds(600)),
+                names.length + 1,
+                1,
+                Optional.of(Stream.of(names).map(Answer::id).collect(Collectors.toSet()))));
+        return this;
+    }
 
     /** The answer of a cluster that matches its spec. */
     public static Answer of(ElasticCluster cluster) {
@@ -318,7 +335,8 @@ public final class Answer {
                         sized,
                         took)),
                 writeBlocks,
-                explanation));
+                explanation,
+                snapshots));
     }
 
     /** The facts of a poll for restarts. */

@@ -148,6 +148,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null));
         return cluster;
     }
@@ -171,6 +172,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null));
         return cluster;
     }
@@ -191,6 +193,7 @@ public final class Fixtures {
                 sizes,
                 s.certificates(),
                 s.conditions(),
+                null,
                 null));
         return cluster;
     }

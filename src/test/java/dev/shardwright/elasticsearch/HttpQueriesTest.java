@@ -39,7 +39,8 @@ class HttpQueriesTest extends OneServerTest {
                         copy("two", 0, true, State.UNASSIGNED, Optional.empty(), Optional.empty()));
         assertThat(server.requests()).hasSize(2);
         assertThat(server.requests().getFirst())
-                .startsWith("GET /_cluster/state/version,master_node,nodes,blocks,routing_table?master_timeout=3s")
+                .startsWith(
+                        "GET /_cluster/state/version,master_node,nodes,blocks,customs,routing_table?master_timeout=3s")
                 .contains(",routing_table.indices.*.shards.*.unassigned_info.last_node Host")
                 .doesNotContain("details");
         assertThat(server.requests().getLast()).startsWith("GET /_cluster/state/metadata/no%23index?");
@@ -257,5 +258,24 @@ class HttpQueriesTest extends OneServerTest {
     private static Failure<?> failure(Reply<?> reply) {
         assertThat(reply).isInstanceOf(Failure.class);
         return (Failure<?>) reply;
+    }
+
+    @Test
+    void parsesRunningSnapshotsAndRestores() {
+        String running = """
+                {"snapshots": {"snapshots": [
+                  {"snapshot": "a", "start_time_millis": 0, "shards": [{"state": "SUCCESS", "node": "n1"}, {"state": "INIT", "node": "n2"}]},
+                  {"snapshot": "b", "start_time_millis": 0, "shards": [{"state": "QUEUED", "node": null}]},
+                  {"snapshot": "clone", "start_time_millis": 0}]},
+                 "restore": {"snapshots": [{"snapshot": "c", "shards": [{"state": "INIT"}]}]},
+                """;
+        ClusterState state = answer(running + DetailAnswers.STATE.strip().substring(1), HttpElasticsearch::state);
+        assertThat(state.view().snapshots())
+                .extracting(one -> one.describe() + " " + one.done() + " " + one.needs("n1") + " " + one.needs("n2"))
+                .containsExactly(
+                        "snapshot a 1 false true",
+                        "snapshot b 0 true true",
+                        "snapshot clone 0 false false",
+                        "the restore of snapshot c 0 true true");
     }
 }

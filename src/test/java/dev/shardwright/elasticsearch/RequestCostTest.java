@@ -43,7 +43,7 @@ class RequestCostTest extends OneDataServerTest {
             "|",
             "/",
             "/_cluster/(health(/" + NAME + ")?|settings)",
-            "/_cluster/state/((version|master_node|nodes|blocks|routing_table),?)+(/" + NAME + ")?",
+            "/_cluster/state/((version|master_node|nodes|blocks|customs|routing_table),?)+(/" + NAME + ")?",
             "/_cluster/state/[a-z_,]+/no%23index",
             "/_nodes/([^/]+/)?((settings|jvm|plugins|http),?)+",
             "/_nodes/(shutdown|_master|ingest:true|stats/fs)",
@@ -123,7 +123,8 @@ class RequestCostTest extends OneDataServerTest {
         String known =
                 switch (path) {
                     case "/_cluster/health", "/_cluster/settings", "/_nodes/stats/fs" -> IndexAnswers.CAPACITY_8_19;
-                    case "/_cluster/state/version,master_node,nodes,blocks,routing_table" -> DetailAnswers.STATE;
+                    case "/_cluster/state/version,master_node,nodes,blocks,customs,routing_table" ->
+                        DetailAnswers.STATE;
                     case "/_nodes/plugins" ->
                         IndexAnswers.FEATURES.replace("\"name\":\"a", "\"version\":\"9\",\"name\":\"a");
                     case "/_nodes/shutdown" -> "{\"nodes\":[]}";

@@ -331,6 +331,14 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
+    public Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
+        return snapshots.containsKey(name)
+                ? accepted(snapshots.get(name).indices.keySet().stream()
+                        .collect(Collectors.toMap(index -> index, index -> 1000L)))
+                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing");
+    }
+
+    @Override
     public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         change("deletes snapshot " + name);
         snapshots.remove(name);

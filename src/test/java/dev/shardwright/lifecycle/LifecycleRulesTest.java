@@ -7,6 +7,7 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
@@ -186,6 +187,9 @@ class LifecycleRulesTest {
                 status: {conditions: [{type: Ready, status: "%s", reason: R, message: m}]}
                 """.formatted(repository, ready), SnapshotRepository.class);
         SnapshotLookup.Found found = requiredSnapshot(EXACT);
+        found.snapshot()
+                .setStatus(Serialization.unmarshal(
+                        "conditions: [{type: Succeeded, status: 'True'}]", SnapshotStatus.class));
 
         assertThat(SnapshotLookup.of(
                                 lifecycle, Optional.of(found.snapshot()), Optional.of(of), Optional.of(found.counts()))

@@ -18,10 +18,12 @@ import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
+import dev.shardwright.fakes.FakeConfigMaps;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -212,7 +214,12 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
     }
 
     @Override
-    public SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle) {
+    public KubernetesApi api() {
+        return new FakeConfigMaps(operator);
+    }
+
+    @Override
+    public SnapshotLookup requiredSnapshot(IndexLifecycle lifecycle, Optional<String> name) {
         return operator.kubernetes(() -> requiredSnapshot);
     }
 

@@ -107,6 +107,7 @@ class ScriptedStoriesTest {
                         s.autoscaling(),
                         s.certificates(),
                         s.conditions(),
+                        null,
                         null)));
         return copy;
     }

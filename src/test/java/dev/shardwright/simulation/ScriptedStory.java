@@ -69,6 +69,18 @@ enum ScriptedStory {
         d.world().elasticsearch().routing().registrations().letPluginsTake(60_000);
         d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now}"));
     }),
+    /** A restart, and then a hibernation, are requested just after a snapshot of twenty minutes has started. */
+    SNAPSHOT_RUNS(spec("master: 1, data: 2"), d -> {
+        d.settle();
+        d.index(2, 1);
+        for (String change : List.of("update: {restartTrigger: now}", "hibernate: true")) {
+            d.settle();
+            d.world().elasticsearch().snapshots().runUntil(d.world().clock().now() + 1_200_000);
+            d.advance(6_000);
+            d.apply(spec("master: 1, data: 2", change));
+            d.advance(1_200_000);
+        }
+    }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {
         d.settle();

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.harness;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -77,7 +78,7 @@ public final class S3Server {
         return server;
     }
 
-    /** A copy of a cluster of this namespace whose nodes find this server under its host name, and trust its certificate. */
+    /** A copy of a cluster of this namespace whose nodes find this server under its host name. */
     public ClusterManifest reachedBy(ClusterManifest cluster, String host) {
         String address = namespace
                 .client()
@@ -87,7 +88,15 @@ public final class S3Server {
                 .require()
                 .getSpec()
                 .getClusterIP();
-        return new S3Trust(tls.orElseThrow()).giveTo(cluster, namespace, host, address);
+        ClusterManifest changed = cluster;
+        for (JsonNode pool : cluster.pools()) {
+            changed = changed.putInPool(pool.path("name").asText(), "podTemplate", """
+                    spec:
+                      hostAliases: [{ip: "%s", hostnames: [%s]}]
+                      containers: [{name: elasticsearch, env: [{name: AWS_EC2_METADATA_DISABLED, value: "true"}]}]
+                    """.formatted(address, host));
+        }
+        return changed;
     }
 
     /** The URL for pods of any namespace. It requires path-style access. */
@@ -156,6 +165,16 @@ public final class S3Server {
     public S3Server bucket(String bucket) {
         send(keys, "PUT", "/" + bucket, Map.of());
         return this;
+    }
+
+    /** Deletes an object, as an expiry rule does. */
+    public void delete(String bucket, String key) {
+        send(keys, "DELETE", "/" + bucket + "/" + key, Map.of());
+    }
+
+    /** The authority of its certificate, in PEM format. */
+    public String authority() {
+        return tls.orElseThrow().authority();
     }
 
     /** The keys of the objects in a bucket that have this prefix. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Certificates;
 import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -18,11 +19,12 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** samples/minio.yaml is applied without a change. Its host name leads to a MinIO of the test. */
+/** samples/minio.yaml is applied as it is, and then with its private authority. Its host name leads to a MinIO of the test. */
 @EndToEnd
 @Tag("full")
 @DisplayName("MinIO")
@@ -48,6 +50,20 @@ class MinioSampleTest {
         cluster.elastic().send("POST", "/logs/_flush", null);
 
         namespace.apply(Samples.read("minio.yaml"));
+        assertThat(resources
+                        .await(
+                                SnapshotRepository.class,
+                                REPOSITORY,
+                                "Ready",
+                                "False",
+                                "CertificateNotTrusted",
+                                Changes.A_FEW_NODES)
+                        .getMessage())
+                .contains("s3.caSecretName");
+        namespace.apply(Samples.read("minio.yaml").replace("# caSecretName", "caSecretName"));
+        resources.await(SnapshotRepository.class, REPOSITORY, "Ready", "False", "SecretMissing", SOON);
+        String bundle = Certificates.create("other.example.org").authority() + minio.authority();
+        namespace.applySecret("minio-ca", Map.of("ca.crt", bundle.replace("\n", "\r\n")));
         resources.await(SnapshotRepository.class, REPOSITORY, "Ready", "False", "BucketMissing", Changes.A_FEW_NODES);
         minio.bucket(BUCKET);
         resources.await(SnapshotRepository.class, REPOSITORY, "Ready", "True", "Verified", SOON);

@@ -70,7 +70,8 @@ public enum LifecycleReason implements ExplainedReason {
     NotInSnapshot(
             Never,
             "kept",
-            "the index is old enough to be deleted, and the newest successful snapshot does not have it",
+            "the index is old enough to be deleted, and the newest successful snapshot does not have it, is in doubt,"
+                    + " or has failed the proof",
             "see the message. Typical causes: the schedule has other `indices`, or its snapshots fail"),
     AwaitsSnapshot(
             Never,

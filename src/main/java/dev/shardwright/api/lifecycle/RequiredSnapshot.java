@@ -14,4 +14,14 @@ public record RequiredSnapshot(
         @JsonPropertyDescription(
                 "Name of a SnapshotSchedule in this namespace that takes snapshots of the same cluster."
                         + " Its retention decides how long the documents of deleted indices can be restored.")
-        String scheduleName) {}
+        String scheduleName,
+
+        @JsonPropertyDescription(
+                "true: each index is first restored from the snapshot under another name, and its documents"
+                        + " are counted. This needs disk space for one copy of its primary shards. Default false.")
+        Boolean proof) {
+
+    public RequiredSnapshot {
+        proof = Boolean.TRUE.equals(proof);
+    }
+}

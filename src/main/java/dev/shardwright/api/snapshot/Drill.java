@@ -24,8 +24,7 @@ public record Drill(
         @Size(min = 6, max = 100)
         @JsonPropertyDescription("When the test runs: a cron expression, for example 0 5 * * 0. A drill is skipped"
                 + " if the previous one has not ended, or if what it created is not deleted yet. To end a drill"
-                + " that hangs, delete its Restore (<schedule>-drill-<date>-<time>) and the indices that it"
-                + " restored.")
+                + " that hangs, delete its Restore (<schedule>-drill-<date>-<time>).")
         String schedule,
 
         @Size(max = 100) @JsonPropertyDescription("Indices and data streams to restore. Default: all in the snapshot.")

@@ -3,10 +3,12 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The result of the checks before a restore. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record Preflight(
         @JsonPropertyDescription("Number of indices to restore.")
         Integer indices,

@@ -30,6 +30,9 @@ import java.util.Map;
         value = "self.verification != 'CountsAndSamples' || has(self.snapshotRef)",
         message = "verification CountsAndSamples needs snapshotRef: only a Snapshot resource has the hashes of"
                 + " documents")
+@ValidationRule(
+        value = "!has(self.latest) || (has(self.snapshot) && self.snapshot == '_latest')",
+        message = "latest needs snapshot: _latest, and no snapshotRef")
 @RecordBuilder
 public record RestoreSpec(
         @JsonPropertyDescription(
@@ -48,8 +51,11 @@ public record RestoreSpec(
         @Size(min = 1, max = 255)
         @JsonPropertyDescription(
                 "Name of a snapshot in the repository, for one without a Snapshot resource. _latest: the newest complete"
-                        + " one when the Restore begins. Either this or snapshotRef.")
+                        + " one that has the indices when the Restore begins, and is not in doubt. Either this or snapshotRef.")
         String snapshot,
+
+        @JsonPropertyDescription("Limits the snapshots from which _latest chooses.")
+        Latest latest,
 
         @Size(max = 1000)
         @JsonPropertyDescription(
@@ -171,6 +177,7 @@ public record RestoreSpec(
                 repositoryRef,
                 snapshotRef,
                 snapshot,
+                null,
                 indices,
                 partial,
                 rename,
@@ -186,6 +193,23 @@ public record RestoreSpec(
                 compareWith,
                 dryRun);
     }
+
+    /** The snapshots from which the newest is chosen. */
+    public record Latest(
+            @Size(min = 1, max = 253)
+            @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)
+            @JsonPropertyDescription(
+                    "Only snapshots that a SnapshotSchedule of this name has taken. It need not exist any more.")
+            String scheduleName,
+
+            @Size(max = 40)
+            @ValidationRule(
+                    value =
+                            "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')",
+                    message =
+                            "latest.before needs date, time and zone, for example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00")
+            @JsonPropertyDescription("Only snapshots that had ended at this time, for example 2026-11-22T09:30:00Z.")
+            String before) {}
 
     /** A running cluster whose documents are counted. */
     @ValidationRule(

@@ -26,6 +26,16 @@ public record RestoreStatus(
         @JsonPropertyDescription("Name of the snapshot in the repository.")
         String snapshot,
 
+        @JsonPropertyDescription("When the snapshot began (RFC 3339).")
+        String snapshotTime,
+
+        @JsonPropertyDescription("Identifies spec.indices of the Snapshot that took it, if that is known.")
+        String snapshotSelection,
+
+        @JsonPropertyDescription(
+                "For _latest: what another snapshot has in addition, or why a newer one was not chosen.")
+        String choice,
+
         @JsonPropertyDescription("The result of the checks before the restore.")
         Preflight preflight,
 

@@ -49,7 +49,15 @@ public record S3Location(
         String client,
 
         @JsonPropertyDescription("The credentials that the nodes use for S3. Default: type InstanceRole.")
-        S3Credentials credentials) {
+        S3Credentials credentials,
+
+        @Size(min = 1, max = 253)
+        @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)
+        @JsonPropertyDescription(
+                "Secret with ca.crt: the certificate authorities of the endpoint, in PEM format. The nodes of an"
+                        + " ElasticCluster trust them in addition to the public ones, and restart when they change. For an external"
+                        + " cluster, its administrator must add them.")
+        String caSecretName) {
 
     public S3Location {
         pathStyleAccess = Boolean.TRUE.equals(pathStyleAccess);

@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(name = "Problem", jsonPath = ".status.conditions[?(@.type=='Trusted')].reason")
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class Snapshot extends CustomResource<SnapshotSpec, SnapshotStatus> implements Namespaced {
     /** Whether it has ended, successfully or not. */

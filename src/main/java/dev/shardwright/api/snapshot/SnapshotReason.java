@@ -237,7 +237,20 @@ public enum SnapshotReason implements Reason {
             Repository,
             "False",
             "the nodes do not trust the certificate of the storage service",
-            "add the certificate authority of the service to the Java truststore of the nodes"),
+            "for S3 on an ElasticCluster, put its certificate authority into a Secret with the key ca.crt, and set"
+                    + " s3.caSecretName. Otherwise add it to the Java truststore of the nodes"),
+    StorageIncompatible(
+            AtOnce,
+            Repository,
+            "False",
+            "the storage service does not support a feature of S3 that Elasticsearch uses",
+            "update the service, or add the setting that the message names to spec.settings"),
+    StorageFull(
+            AtOnce,
+            Repository,
+            "False",
+            "the bucket has reached its quota, or the storage is full",
+            "raise the quota or add space. Never delete files in the storage location yourself"),
     Unreachable(
             AtOnce,
             Repository,
@@ -329,7 +342,25 @@ public enum SnapshotReason implements Reason {
     LastRunSucceeded(Never, Protected, "True", "the last run was successful, and its snapshot exists"),
     RunUnderWay(
             Never, Protected, "True or False", "a run is in progress. The status is that of the run before it", "wait"),
-    LastRunFailed(AtOnce, Protected, "False", "the last run failed", "see `status.lastFailure`"),
+    LastRunFailed(
+            AtOnce,
+            Protected,
+            "False",
+            "the last run failed. It is repeated up to three times if the cause can pass",
+            "see `status.lastFailure`"),
+    SnapshotsInDoubt(
+            AtOnce,
+            row(
+                    Protected,
+                    "False",
+                    "data could not be read from the repository, and snapshots share files. Retention and IndexLifecycles"
+                            + " delete nothing. The repository has this reason in its condition `Trusted`",
+                    "see [damaged backups](damaged-backups.md)"),
+            row(
+                    Restore,
+                    "False",
+                    "the snapshot is in doubt, so `_latest` does not choose it, and it overwrites no index",
+                    "name the snapshot, and restore it under other names")),
     RunMissed(AtOnce, Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
     NoRunYet(Never, Protected, "False", "there is no snapshot that you could restore", "wait for the first run"),
     Completed(Never, Snapshot, "True", "the snapshot is complete. The message names indices that could not be counted"),
@@ -405,7 +436,11 @@ public enum SnapshotReason implements Reason {
                     "see `GET _cluster/allocation/explain`")),
     SnapshotMissing(
             Later,
-            row(Snapshot, "False", "the snapshot no longer exists in the repository", "create a new Snapshot"),
+            row(
+                    Snapshot,
+                    "False",
+                    "Elasticsearch could not finish the snapshot, or it was deleted",
+                    "see the message and the log of the elected master, and create a new Snapshot"),
             row(
                     Restore,
                     "False or Unknown",

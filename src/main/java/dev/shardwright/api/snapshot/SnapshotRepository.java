@@ -29,5 +29,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(name = "Problem", jsonPath = ".status.conditions[?(@.type=='Trusted')].reason")
 public class SnapshotRepository extends CustomResource<SnapshotRepositorySpec, SnapshotRepositoryStatus>
         implements Namespaced {}

@@ -50,8 +50,15 @@ public record SnapshotRepositoryStatus(
                 + " and removes only these registrations.")
         List<String> ownRegistrations,
 
+        @JsonPropertyDescription("The evidence that the storage has lost data. Absent if there is none.")
+        Doubt doubt,
+
+        @JsonPropertyDescription("The resource after whose failure the repository is checked again.")
+        String checkRequestedBy,
+
         @JsonPropertyDescription(
                 "Ready: registered, verified by every node of the cluster, and its snapshots can be read."
+                        + " Trusted: False while all its snapshots are in doubt, otherwise absent."
                         + " Stalled: a user must do something.")
         List<Condition> conditions)
         implements HasConditions {
@@ -64,8 +71,10 @@ public record SnapshotRepositoryStatus(
 
     /** A copy of this status with these digests of the operator's own registrations. */
     public SnapshotRepositoryStatus withOwnRegistrations(List<String> digests) {
-        return SnapshotRepositoryStatusBuilder.builder(this)
-                .ownRegistrations(digests)
-                .build();
+        return toBuilder().ownRegistrations(digests).build();
+    }
+
+    public SnapshotRepositoryStatusBuilder toBuilder() {
+        return SnapshotRepositoryStatusBuilder.builder(this);
     }
 }

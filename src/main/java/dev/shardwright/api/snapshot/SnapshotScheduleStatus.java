@@ -38,8 +38,13 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("The newest drill that found all documents.")
         ScheduledRun lastProof,
 
-        @JsonPropertyDescription("The newest drill that failed or was skipped.")
+        @JsonPropertyDescription(
+                "The newest drill that failed or was skipped. A skipped one replaces a failed one only after"
+                        + " another drill has passed.")
         ScheduledRun lastFailedDrill,
+
+        @JsonPropertyDescription("The newest drill that was skipped, and why.")
+        ScheduledRun lastSkippedDrill,
 
         @JsonPropertyDescription("Scheduled time of the last drill that has started or was skipped (RFC 3339).")
         String lastDrillScheduled,
@@ -56,9 +61,12 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("How many successful snapshots of this schedule exist.")
         Integer kept,
 
+        @JsonPropertyDescription("How many of them are in doubt. Absent if none is.")
+        Integer inDoubt,
+
         @JsonPropertyDescription(
                 "Ready: the schedule is valid and its repository is ready. Protected: the last run that has ended"
-                        + " was successful, and its snapshot exists.")
+                        + " was successful, and its snapshot exists and is not in doubt.")
         List<Condition> conditions)
         implements HasConditions {
 

@@ -1,9 +1,11 @@
 package dev.shardwright.cluster.actions;
 
+import dev.shardwright.api.Copies;
 import dev.shardwright.cluster.resources.PodFiles.PodScript;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -121,10 +123,10 @@ public final class SecureSettingsLoader {
     /** Values of a Secret are already base64, and its keys contain no space. */
     private static byte[] entries(Secret settings) {
         StringBuilder lines = new StringBuilder();
-        Map<String, String> data = settings.getData() == null ? Map.of() : settings.getData();
-        new TreeMap<>(data)
-                .forEach((name, value) ->
-                        lines.append(name).append(' ').append(value).append('\n'));
+        Map<String, String> data = new TreeMap<>(Copies.of(settings.getData()));
+        data.keySet().removeIf(StorageAuthorities::isEntry);
+        data.forEach(
+                (name, value) -> lines.append(name).append(' ').append(value).append('\n'));
         return lines.append("end\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 

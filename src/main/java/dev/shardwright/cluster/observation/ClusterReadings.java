@@ -172,7 +172,8 @@ public final class ClusterReadings {
                 health.get().value,
                 details,
                 seen.writeBlocks(),
-                waitingShard.explanation()));
+                waitingShard.explanation(),
+                seen.snapshots()));
     }
 
     /** Reads everything again next time. */

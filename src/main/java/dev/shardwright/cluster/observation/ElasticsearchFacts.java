@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ public record ElasticsearchFacts(
      *     requested may have made them invalid
      * @param writeBlocks why writes are refused
      * @param explanation why a shard copy has not moved for some time; empty if there is none, or if it is not known
+     * @param snapshots the snapshots and restores that run
      */
     public record Known(
             Instant at,
@@ -64,7 +66,8 @@ public record ElasticsearchFacts(
             ClusterHealth health,
             Optional<Details> details,
             WriteBlocks writeBlocks,
-            Optional<AllocationExplanation> explanation) {
+            Optional<AllocationExplanation> explanation,
+            List<SnapshotActivity> snapshots) {
         public Known {
             nodes = List.copyOf(nodes);
         }
@@ -91,7 +94,8 @@ public record ElasticsearchFacts(
                     health,
                     details,
                     WriteBlocks.NONE,
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
         }
 
         private Known withoutDetails() {
@@ -106,7 +110,8 @@ public record ElasticsearchFacts(
                     health,
                     Optional.empty(),
                     writeBlocks,
-                    explanation);
+                    explanation,
+                    snapshots);
         }
 
         private boolean meansTheSameAs(Known other) {
@@ -118,6 +123,7 @@ public record ElasticsearchFacts(
                     && votes.equals(other.votes)
                     && writeBlocks.equals(other.writeBlocks)
                     && explanation.equals(other.explanation)
+                    && snapshots.equals(other.snapshots)
                     && details.isPresent() == other.details.isPresent()
                     && (details.isEmpty() || details.get().meansTheSameAs(other.details.orElseThrow()))
                     && health.clusterName().equals(other.health.clusterName())

@@ -16,6 +16,7 @@ import dev.shardwright.cluster.plan.nodes.SecureSettingsReload;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.steps.MoveRegistration;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * @param readOnly whether a setting makes the cluster read-only. Its registrations can then be neither read nor removed
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
  * @param down the nodes whose pods have started, but in which Elasticsearch is down
+ * @param snapshots what running snapshots and restores mean for the whole cluster
  */
 public record Plan(
         BootstrapDecision bootstrap,
@@ -62,7 +64,8 @@ public record Plan(
         Optional<Boolean> readsShutdowns,
         boolean readOnly,
         Optional<Boolean> evictionsAllowed,
-        Set<String> down) {
+        Set<String> down,
+        SnapshotRules.Hold snapshots) {
 
     /** Which pods Kubernetes may evict from the pools of one PodDisruptionBudget. */
     public Evictions evictions(List<String> group) {
@@ -94,6 +97,7 @@ public record Plan(
     public boolean isSettled() {
         return bootstrap.isOver()
                 && !takesOver
+                && snapshots.hibernation().isEmpty()
                 && actions.isEmpty()
                 && trials.obsolete().isEmpty()
                 && elasticsearchSteps.isEmpty()
@@ -158,6 +162,7 @@ public record Plan(
                         refusals,
                         pods,
                         ofTrials,
+                        snapshots.again().stream(),
                         SecureSettingsReload.deadlines(seen),
                         MoveRegistration.deadlines(seen))
                 .flatMap(moments -> moments);

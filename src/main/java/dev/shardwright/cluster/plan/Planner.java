@@ -27,6 +27,7 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.DamageRule;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TrialPlanner;
 import dev.shardwright.cluster.plan.spec.SpecRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
@@ -134,7 +135,8 @@ public final class Planner {
                 ShutdownPlanner.mustBeRead(s, nodes),
                 isReadOnly(seen),
                 EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),
-                EvictionRule.down(s));
+                EvictionRule.down(s),
+                SnapshotRules.hold(s));
     }
 
     private static boolean hasTrials(ElasticCluster cluster, BootstrapDecision bootstrap) {

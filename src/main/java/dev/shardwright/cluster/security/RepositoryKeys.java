@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryType;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The keystore entries for the repositories of a cluster: the credentials from their Secrets. If the data of a Secret is not
@@ -22,9 +24,12 @@ import java.util.function.Predicate;
 public final class RepositoryKeys {
     private RepositoryKeys() {}
 
-    /** The Secret whose keys a repository needs in the keystore; empty if it needs none. */
-    public static Optional<String> secretName(SnapshotRepository repository) {
-        return credentials(repository).map(ClientCredentials::secretName);
+    /** The Secrets whose data the nodes need for a repository. */
+    public static List<String> secretNames(SnapshotRepository repository) {
+        return Stream.concat(
+                        credentials(repository).map(ClientCredentials::secretName).stream(),
+                        StorageAuthorities.secretName(repository).stream())
+                .toList();
     }
 
     /**
@@ -48,12 +53,17 @@ public final class RepositoryKeys {
             if (!Unreadable.in(repository).isEmpty()) {
                 // It is unknown which keys the repository needs, so none is removed.
                 before.forEach((entry, value) -> {
-                    if (RepositoryTypes.isCredential(entry)) {
+                    if (RepositoryTypes.isCredential(entry) || StorageAuthorities.isEntry(entry)) {
                         entries.putIfAbsent(entry, value);
                     }
                 });
                 continue;
             }
+            StorageAuthorities.secretName(repository)
+                    .ifPresent(
+                            name -> entries.computeIfAbsent(StorageAuthorities.entry(name), entry -> secrets.apply(name)
+                                    .flatMap(StorageAuthorities::in)
+                                    .orElse(before.get(entry))));
             credentials(repository).ifPresent(credentials -> {
                 RepositoryType type = RepositoryTypes.of(repository.getSpec());
                 Optional<Secret> secret = secrets.apply(credentials.secretName())

@@ -9,7 +9,6 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
-import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -121,7 +120,7 @@ final class PlannedChange {
     /** The written plan can be some seconds old, so it may still show the rule that blocked the restart. */
     private static boolean isRestarted(NodePlan node, NodePlanStatus before) {
         if (node.intent() == Intent.Restart) {
-            return node.passed(NodeRule.VotingConfigurationChanging);
+            return node.isAboutToStop();
         }
         return before.intent() == Intent.Restart;
     }

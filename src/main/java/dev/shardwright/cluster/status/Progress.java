@@ -9,6 +9,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Quantities;
@@ -80,7 +81,10 @@ final class Progress {
      * Shards that move elsewhere in the cluster do not count.
      */
     static boolean isUnderWay(ReconcileResult report) {
+        SnapshotRules.Hold snapshots = report.plan().snapshots();
         return hasReplacement(report, VolumeReplacement.Phase.DELAY)
+                || isBlocked(report, Set.of(NodeRule.SnapshotRunning))
+                || (snapshots.hibernation().isPresent() && snapshots.since().isPresent())
                 || report.facts()
                         .filter(known -> movesAwaitedShards(report, known))
                         .isPresent();

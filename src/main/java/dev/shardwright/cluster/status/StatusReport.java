@@ -71,7 +71,8 @@ public final class StatusReport {
                 report.credentials().certificates(),
                 conditions(report, stalled),
                 LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
-                        .orElse(null));
+                        .orElse(null),
+                report.plan().snapshots().since().map(Timestamps::text).orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
@@ -184,6 +185,10 @@ public final class StatusReport {
         if (report.plan().takesOver() && report.failures().isEmpty()) {
             return reconciling(report, ConditionReason.ChangesPending, TakeoverProgress.of(report));
         }
+        Optional<String> hibernation = report.plan().snapshots().hibernation();
+        if (hibernation.isPresent()) {
+            return reconciling(report, ConditionReason.ChangesPending, hibernation.get());
+        }
         List<NodePlan> changing =
                 report.plan().nodes().stream().filter(n -> !n.isDone()).toList();
         if (changing.isEmpty() && report.failures().isEmpty()) {
@@ -260,10 +265,12 @@ public final class StatusReport {
         if (report.facts().isEmpty()) {
             return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);
         }
+        // Other nodes only wait for the one that a snapshot holds.
         return plan.stream()
                 .filter(n -> n.blockedBy() != null)
-                .findFirst()
+                .min(Comparator.comparing(n -> !NodeRule.SnapshotRunning.name().equals(n.blockedBy())))
                 .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message())
+                .or(() -> report.plan().snapshots().hibernation())
                 .or(() -> changingVolumes(report));
     }
 }

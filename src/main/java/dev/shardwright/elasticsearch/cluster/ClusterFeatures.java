@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What restored indices may need in a cluster.
@@ -32,12 +33,17 @@ public record ClusterFeatures(
      * @param filters by key, without the prefix {@code index.routing.allocation.}
      */
     public boolean canHold(Map<String, String> filters) {
+        return nodesFor(filters).findAny().isPresent();
+    }
+
+    /** The nodes that may hold shards of an index with these filters. */
+    public Stream<DataNode> nodesFor(Map<String, String> filters) {
         Map<String, String> known = new TreeMap<>(filters);
         known.keySet().removeIf(key -> key.endsWith("._tier")); // since version 8, Elasticsearch ignores it
         AllocationFilters allocation = new AllocationFilters(known);
         List<List<String>> roles = dataNodes.stream().map(DataNode::roles).toList();
         return dataNodes.stream()
-                .anyMatch(node -> allocation.allowTier(node.roles, roles)
+                .filter(node -> allocation.allowTier(node.roles, roles)
                         && allocation.allow(node.attributes, attribute -> true));
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Answers about a cluster and its nodes: the fields that are used, and their meaning. */
 public final class ClusterJson {
@@ -33,7 +34,9 @@ public final class ClusterJson {
             Optional<String> masterNode,
             Map<String, Node> nodes,
             Metadata metadata,
-            Optional<Blocks> blocks) {
+            Optional<Blocks> blocks,
+            Optional<SnapshotActivity.Section> snapshots,
+            Optional<SnapshotActivity.Section> restore) {
 
         /** The value for a cluster that has no UUID yet. */
         private static final String NOT_FORMED = "_na_";
@@ -63,7 +66,11 @@ public final class ClusterJson {
                     members,
                     metadata.clusterCoordination.lastCommittedConfig,
                     metadata.clusterCoordination.votingConfigExclusions,
-                    blocks.map(Blocks::ofWrites).orElse(WriteBlocks.NONE));
+                    blocks.map(Blocks::ofWrites).orElse(WriteBlocks.NONE),
+                    Stream.concat(
+                                    snapshots.stream().flatMap(section -> section.list(false)),
+                                    restore.stream().flatMap(section -> section.list(true)))
+                            .toList());
         }
     }
 
@@ -73,6 +80,8 @@ public final class ClusterJson {
             Optional<String> masterNode,
             Map<String, Node> nodes,
             Optional<Blocks> blocks,
+            Optional<SnapshotActivity.Section> snapshots,
+            Optional<SnapshotActivity.Section> restore,
             Optional<String> stateUuid,
             Optional<PolledShards> routingTable) {
 
@@ -92,7 +101,14 @@ public final class ClusterJson {
         /** The voting configuration may be of a later state. The next check of the version then reads both again. */
         ClusterState with(Votes votes) {
             require(votes.metadata.clusterUuid.equals(answer.clusterUuid), "two clusters have answered");
-            View view = new View(answer.clusterName, answer.masterNode, answer.nodes, votes.metadata, answer.blocks);
+            View view = new View(
+                    answer.clusterName,
+                    answer.masterNode,
+                    answer.nodes,
+                    votes.metadata,
+                    answer.blocks,
+                    answer.snapshots,
+                    answer.restore);
             return new ClusterState(view.view(), copies, new StateVersion(answer.stateUuid, answer.masterNode).text());
         }
     }

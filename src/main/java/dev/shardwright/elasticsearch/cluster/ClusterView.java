@@ -23,9 +23,10 @@ public record ClusterView(
         List<Member> nodes,
         List<String> votingConfigNodeIds,
         List<VotingExclusion> votingExclusions,
-        WriteBlocks writeBlocks) {
+        WriteBlocks writeBlocks,
+        List<SnapshotActivity> snapshots) {
 
-    /** The view of a cluster that accepts writes. */
+    /** The view of a cluster that accepts writes, and runs no snapshot. */
     public ClusterView(
             String clusterName,
             Optional<String> clusterUuid,
@@ -42,7 +43,8 @@ public record ClusterView(
                 nodes,
                 votingConfigNodeIds,
                 votingExclusions,
-                WriteBlocks.NONE);
+                WriteBlocks.NONE,
+                List.of());
     }
 
     /** Whether the view names this node as the master. If it comes from that node, it is then current. */

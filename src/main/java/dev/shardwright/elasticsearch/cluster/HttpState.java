@@ -18,7 +18,7 @@ interface HttpState extends StateApi {
     String NO_INDEX = "no%23index";
 
     String NODES = "cluster_name,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,nodes.*.attributes,"
-            + ClusterJson.Blocks.FILTER;
+            + ClusterJson.Blocks.FILTER + "," + SnapshotActivity.FILTER;
 
     String VOTES = "metadata.cluster_uuid,metadata.cluster_coordination";
 
@@ -34,8 +34,8 @@ interface HttpState extends StateApi {
     @Override
     default Reply<ClusterView> view() {
         return ask(Request.get(
-                "/_cluster/state/master_node,nodes,metadata,blocks/" + NO_INDEX + "?master_timeout=3s&filter_path="
-                        + NODES + "," + VOTES,
+                "/_cluster/state/master_node,nodes,metadata,blocks,customs/" + NO_INDEX
+                        + "?master_timeout=3s&filter_path=" + NODES + "," + VOTES,
                 ClusterJson.View.class,
                 ClusterJson.View::view));
     }
@@ -60,7 +60,7 @@ interface HttpState extends StateApi {
 
     private <T> Reply<T> shards(String filter, Function<ClusterJson.Routing, T> meaning) {
         return ask(Request.get(
-                        "/_cluster/state/version,master_node,nodes,blocks,routing_table?master_timeout=3s"
+                        "/_cluster/state/version,master_node,nodes,blocks,customs,routing_table?master_timeout=3s"
                                 + "&filter_path=cluster_uuid,state_uuid," + NODES + "," + filter,
                         ClusterJson.Routing.class,
                         meaning)

@@ -187,6 +187,28 @@ public interface HttpSnapshots extends SnapshotApi {
         return client().askRefusable(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, Optional.empty()), repository, name);
     }
 
+    /** OpenSearch, and Elasticsearch before 7.13, have the sizes only in the status, which reads a file for each shard. */
+    @Override
+    default Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
+        Reply<Outcome<Map<String, Long>>> listed =
+                sizes(repository, name, "?index_details=true&filter_path=snapshots.index_details.*.size_in_bytes");
+        return listed instanceof Answer<Outcome<Map<String, Long>>>(Refused<Map<String, Long>>(var why))
+                        && why.status() == 400
+                ? sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total")
+                : listed;
+    }
+
+    private Reply<Outcome<Map<String, Long>>> sizes(String repository, String name, String query) {
+        return client().askRefusable(
+                        Kind.TABLE,
+                        Request.get(
+                                path(repository, name) + query + "&master_timeout=3s",
+                                SnapshotJson.Sizes.class,
+                                SnapshotJson.Sizes::byIndex),
+                        repository,
+                        name);
+    }
+
     @Override
     default Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         Request<Done> request = Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
@@ -226,6 +248,10 @@ public interface HttpSnapshots extends SnapshotApi {
                             .renameReplacement(name.replacement()));
                     if (!features.isEmpty()) {
                         restore.featureStates(features);
+                    }
+                    if (wanted.withoutReplicas()) {
+                        restore.indexSettings(
+                                settings -> settings.numberOfReplicas("0").autoExpandReplicas("false"));
                     }
                     if (!wanted.leftOut().isEmpty()) {
                         restore.ignoreIndexSettings(wanted.leftOut());

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A restore to start.
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param featureStates features whose system indices are restored. OpenSearch has no features, and refuses a request
  *     with one
  * @param leftOut       settings of the indices that are not restored
+ * @param withoutReplicas whether the indices have no replicas from the start
  */
 public record NewRestore(
         List<String> indices,
@@ -26,8 +28,35 @@ public record NewRestore(
         boolean aliases,
         boolean globalState,
         List<String> featureStates,
-        List<String> leftOut) {
+        List<String> leftOut,
+        boolean withoutReplicas) {
     private static final String POLICY = "index.lifecycle.name";
+
+    /** A restore with the replicas that the snapshot has. */
+    public NewRestore(
+            List<String> indices,
+            boolean partial,
+            Optional<Renaming> renaming,
+            boolean aliases,
+            boolean globalState,
+            List<String> featureStates,
+            List<String> leftOut) {
+        this(indices, partial, renaming, aliases, globalState, featureStates, leftOut, false);
+    }
+
+    /** The same restore for a copy that is only counted: it needs its space once, and no block prevents its deletion. */
+    public NewRestore asTestCopy() {
+        Stream<String> more = Stream.of("index.blocks.read*", "index.blocks.metadata");
+        return new NewRestore(
+                indices,
+                partial,
+                renaming,
+                aliases,
+                globalState,
+                featureStates,
+                Stream.concat(leftOut.stream(), more).toList(),
+                true);
+    }
 
     /** The restore of these indices and data streams with the options of a spec. */
     public static NewRestore of(RestoreSpec spec, List<String> indices) {

@@ -60,6 +60,9 @@ public interface SnapshotApi {
     /** The progress of a snapshot; empty when there is none of this name. Expensive when the snapshot is complete. */
     Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name);
 
+    /** The bytes of each index in a snapshot. An index whose size the server does not know is missing. */
+    Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name);
+
     /** Deletes a snapshot, if it exists. One in progress is cancelled. */
     Reply<Outcome<Done>> deleteSnapshot(String repository, String name);
 

@@ -74,6 +74,21 @@ final class SnapshotJson {
         }
     }
 
+    record Sizes(Optional<List<JsonNode>> snapshots) {
+        Map<String, Long> byIndex() {
+            Map<String, Long> sizes = new HashMap<>();
+            for (JsonNode snapshot : snapshots.orElse(List.of())) {
+                snapshot.path(snapshot.has("index_details") ? "index_details" : "indices")
+                        .properties()
+                        .forEach(index -> sizes.put(
+                                index.getKey(),
+                                index.getValue().findPath("size_in_bytes").asLong(-1)));
+            }
+            sizes.values().removeIf(bytes -> bytes < 0);
+            return sizes;
+        }
+    }
+
     record Nodes(Map<String, NodeInfo> nodes) {
         record NodeInfo(String name, Optional<Settings> settings) {}
 

@@ -4,6 +4,7 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,13 @@ public sealed interface UpgradeSnapshotRule {
      */
     static UpgradeSnapshotRule decide(String name, Optional<Snapshot> taken, List<SnapshotRepository> repositories) {
         if (taken.isPresent()) {
-            return of(name, taken.get());
+            String repository = taken.get().getSpec().repositoryRef().name();
+            return of(
+                    name,
+                    taken.get(),
+                    repositories.stream()
+                            .filter(r -> r.getMetadata().getName().equals(repository))
+                            .findFirst());
         }
         List<SnapshotRepository> writable =
                 repositories.stream().filter(r -> !r.getSpec().readOnly()).toList();
@@ -38,21 +45,24 @@ public sealed interface UpgradeSnapshotRule {
             return new Proceed();
         }
         return writable.stream()
-                .filter(r -> Conditions.isTrue(r, "Ready"))
+                .filter(r -> TrustRule.ofNext(r).isGood())
                 .findFirst()
                 .<UpgradeSnapshotRule>map(r -> new Take(r.getMetadata().getName()))
-                .orElseGet(() -> failed("SnapshotRepository "
-                        + writable.getFirst().getMetadata().getName() + " is not ready"
-                        + Conditions.find(writable.getFirst(), "Ready")
-                                .map(c -> " (" + c.getMessage() + ")")
-                                .orElse("")
-                        + ", so the saved objects of Kibana cannot be saved before the upgrade. Correct it"));
+                .orElseGet(() -> failed("the saved objects of Kibana cannot be saved before the upgrade: "
+                        + TrustRule.ofNext(writable.getFirst()).why() + ". Correct it"));
     }
 
-    private static UpgradeSnapshotRule of(String name, Snapshot snapshot) {
+    private static UpgradeSnapshotRule of(String name, Snapshot snapshot, Optional<SnapshotRepository> repository) {
         Optional<Condition> succeeded = Conditions.find(snapshot, "Succeeded");
         return switch (succeeded.map(Condition::getStatus).orElse("Unknown")) {
-            case "True" -> new Proceed();
+            case "True" -> {
+                TrustRule trust = TrustRule.of(snapshot, repository);
+                // The repository is not checked while the nodes restart for the same upgrade.
+                yield trust.isGood() || trust.level() == TrustRule.Level.Unchecked
+                        ? new Proceed()
+                        : failed("Snapshot " + name + " may not bring the saved objects of Kibana back: " + trust.why()
+                                + ". To take another one, delete this Snapshot");
+            }
             case "False" ->
                 failed("Snapshot " + name + ", which saves the saved objects of Kibana before the upgrade, failed: "
                         + succeeded.get().getMessage() + ". To try again, delete this Snapshot");

@@ -6,6 +6,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 public final class ChangeSignal<R extends HasMetadata> extends AbstractEventSource<Object, R>
         implements ResourceEventAware<R> {
     private final Consumer<ResourceID> onGone;
+    private volatile BiPredicate<R, R> isRelevant = (after, before) -> false;
 
     /** Calls {@code onGone} with every deleted resource. */
     public ChangeSignal(Consumer<ResourceID> onGone) {
@@ -39,5 +41,17 @@ public final class ChangeSignal<R extends HasMetadata> extends AbstractEventSour
     @Override
     public void onResourceDeleted(R resource) {
         onGone.accept(ResourceID.fromResource(resource));
+    }
+
+    /** Also requests a reconcile after these changes of a resource, although its generation stays the same. */
+    public void onUpdate(BiPredicate<R, R> afterAndBefore) {
+        isRelevant = afterAndBefore;
+    }
+
+    @Override
+    public void onResourceUpdated(R after, R before) {
+        if (isRelevant.test(after, before)) {
+            changed(ResourceID.fromResource(after));
+        }
     }
 }

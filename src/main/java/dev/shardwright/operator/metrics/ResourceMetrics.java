@@ -16,6 +16,7 @@ import dev.shardwright.api.snapshot.SnapshotScheduleStatus.FollowedTimes;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,6 +62,13 @@ final class ResourceMetrics {
                     SnapshotRepository.class,
                     ResourceMetrics::ready),
             new Metric<>(
+                    "shardwright_snapshot_repository_in_doubt",
+                    "1 if data could not be read from a SnapshotRepository, so that all its snapshots are in doubt.",
+                    SnapshotRepository.class,
+                    repository -> Stream.of(new Sample(
+                            namesOfResource(repository),
+                            TrustRule.ofNext(repository).isInDoubt() ? 1 : 0))),
+            new Metric<>(
                     "shardwright_autoscaling_replicas",
                     "Number of nodes that autoscaling has chosen for a pool of an ElasticCluster.",
                     ElasticCluster.class,
@@ -77,9 +85,13 @@ final class ResourceMetrics {
                     ResourceMetrics::version),
             new Metric<>(
                     SCHEDULE + "kept",
-                    "Snapshots of a SnapshotSchedule that succeeded and are kept.",
+                    "Snapshots of a SnapshotSchedule that succeeded, are kept, and are not in doubt.",
                     SnapshotSchedule.class,
-                    schedule -> count(schedule, SnapshotScheduleStatus::kept)),
+                    schedule -> count(
+                            schedule,
+                            status -> status.inDoubt() == null
+                                    ? status.kept()
+                                    : Integer.valueOf(status.kept() - status.inDoubt()))),
             new Metric<>(
                     SCHEDULE + "last_success_timestamp_seconds",
                     "When the newest successful snapshot of a SnapshotSchedule ended, in seconds since 1970.",

@@ -54,6 +54,7 @@ public enum Checklist {
             Checklist::lacksDrill,
             "no SnapshotSchedule of this cluster has spec.drill, so nothing shows that a backup can be restored")),
     DeletionWithoutSnapshot((resource, all) -> deletionWithoutSnapshot(resource)),
+    DeletionWithoutProof((resource, all) -> deletionWithoutProof(resource)),
     NoTls(spec(
             spec -> spec.http().tls().disabled(),
             "spec.http.tls.disabled: passwords and documents are sent without encryption. Remove it")),
@@ -167,6 +168,16 @@ public enum Checklist {
                 .filter(schedule -> repositories.contains(
                         schedule.getSpec().template().spec().repositoryRef()))
                 .toList();
+    }
+
+    private static List<String> deletionWithoutProof(HasMetadata resource) {
+        return resource instanceof IndexLifecycle lifecycle
+                        && lifecycle.getSpec().requireSnapshot() != null
+                        && !lifecycle.getSpec().requireSnapshot().proof()
+                        && lifecycle.getSpec().rules().deleteAfter() != null
+                ? List.of(
+                        "spec.requireSnapshot.proof: an index is deleted although its snapshot was never read. Set it to true")
+                : List.of();
     }
 
     private static List<String> deletionWithoutSnapshot(HasMetadata resource) {

@@ -82,8 +82,7 @@ record SpecChecks(Resources resources) {
 
     private List<SpecProblem> restore(Restore restore) {
         RestoreSpec spec = restore.getSpec();
-        List<SpecProblem> problems =
-                new ArrayList<>(invalid(RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())));
+        List<SpecProblem> problems = new ArrayList<>(invalid(RestoreSpecCheck.of(spec)));
         Optional<RepositoryRef> reference = spec.repositoryRef() != null
                 ? Optional.of(spec.repositoryRef())
                 : resources

@@ -122,7 +122,7 @@ record ClusterChange(FilePlan before, FilePlan after) {
             return field.text();
         }
         List<String> repositories = after.source().repositories().stream()
-                .filter(repository -> RepositoryKeys.secretName(repository).isPresent())
+                .filter(repository -> !RepositoryKeys.secretNames(repository).isEmpty())
                 .map(ClusterChange::name)
                 .toList();
         return spec(after).secureSettings().isEmpty() && !repositories.isEmpty()

@@ -13,6 +13,7 @@ import dev.shardwright.cluster.security.SuppliedSecrets;
 import dev.shardwright.cluster.security.SuppliedSecrets.Keystore;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.preview.ManifestSecret;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -62,6 +63,10 @@ record FileKeystore(
         Map<String, String> entries = new TreeMap<>(
                 RepositoryKeys.of(supported, any -> true, secrets, stored).keystore());
         for (SnapshotRepository repository : supported) {
+            StorageAuthorities.secretName(repository)
+                    .filter(name -> secrets.apply(name).isEmpty())
+                    .ifPresent(
+                            name -> entries.put(StorageAuthorities.entry(name), value(name, StorageAuthorities.KEY)));
             Optional<ClientCredentials> credentials =
                     RepositoryTypes.of(repository.getSpec()).credentials(repository);
             if (credentials.isPresent()

@@ -200,7 +200,7 @@ public final class OldFiles implements Baseline {
 
     /** What a repository does to nodes is in the report of its cluster, if the files have that. */
     private void ofRepository(SnapshotRepository repository, Resources after, ResourceReportBuilder report) {
-        boolean reachesPods = RepositoryKeys.secretName(repository).isPresent()
+        boolean reachesPods = !RepositoryKeys.secretNames(repository).isEmpty()
                 || NodeIdentities.aws(repository).isPresent()
                 || NodeIdentities.azure(repository).isPresent();
         if (reachesPods

@@ -33,7 +33,7 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
     Set<String> keystoreSecrets() {
         return Stream.concat(
                         asked.getSpec().secureSettings().stream().map(SecureSettingsRef::secretName),
-                        repositories.stream().flatMap(repository -> RepositoryKeys.secretName(repository).stream()))
+                        repositories.stream().flatMap(repository -> RepositoryKeys.secretNames(repository).stream()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -43,7 +43,7 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
                 asked.getSpec().secureSettings(),
                 repositories.stream()
                         .filter(repository ->
-                                RepositoryKeys.secretName(repository).isPresent())
+                                !RepositoryKeys.secretNames(repository).isEmpty())
                         .map(repository ->
                                 RepositoryTypes.of(repository.getSpec()).credentials(repository))
                         .toList());

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.snapshot.RepositoryCluster;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -57,5 +58,10 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
     @Override
     public Optional<Counts> counts(Snapshot snapshot) {
         return CountsFile.find(client, snapshot);
+    }
+
+    @Override
+    public RepositoryStatuses repositoryStatuses() {
+        return RepositoryStatuses.of(client);
     }
 }

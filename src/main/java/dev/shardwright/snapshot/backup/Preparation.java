@@ -6,9 +6,9 @@ import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Reply;
-import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.selection.Selection;
 import dev.shardwright.elasticsearch.selection.WarmIndices;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
@@ -73,7 +73,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
 
     private Selection select() {
         SnapshotSpec spec = run.resource().getSpec();
-        Selection selection = cluster.require(api -> Selection.on(api, new Expressions(spec.indices())));
+        Selection selection = cluster.require(api -> Selection.on(api, TestCopies.withoutProofs(spec.indices())));
         if (isNothing(selection, spec)) {
             throw new FailedException(
                     SnapshotReason.NothingToTake,

@@ -11,8 +11,9 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.reconcile.SharedRequest;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.repository.Diagnosis;
 import dev.shardwright.snapshot.repository.Registration;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.WorkflowRun;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -146,7 +147,7 @@ final class PresenceCheck {
                         + ". Find out what has deleted it or replaced the storage, and take a new snapshot");
             }
             case Outcome.Refused<Optional<SnapshotInfo>>(var why) ->
-                RepositoryReadiness.showsLostStorage(why)
+                RepositoryReadiness.showsLostStorage(Diagnosis.of(why).reason())
                         ? report.lost("snapshot " + status.snapshot() + " cannot be restored, because the storage of "
                                 + ofRepository + " is gone or no longer has its expected content. See its status")
                         : status;

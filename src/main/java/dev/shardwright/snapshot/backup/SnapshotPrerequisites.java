@@ -4,7 +4,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.workflow.WaitingException;
 import java.time.Duration;
 import java.time.Instant;

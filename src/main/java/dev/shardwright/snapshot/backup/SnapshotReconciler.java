@@ -73,6 +73,7 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
                 resource.hasFinished()
                         && FinishedWorkflow.isDone(
                                 resource, resource.getStatus().observedGeneration())
+                        && showsTrust(resource)
                         && !presence.isDue(resource, references.repository(resource)),
                 run -> run.resource().hasFinished()
                         ? SnapshotWorkflow.finished(run, references, clusters, presence)
@@ -89,6 +90,11 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
     protected void forget(ResourceID id) {
         super.forget(id);
         presence.forget(id);
+    }
+
+    private boolean showsTrust(Snapshot snapshot) {
+        return references.repository(snapshot).map(new SnapshotReport(snapshot, clock.instant())::trusted).stream()
+                .allMatch(snapshot.getStatus()::equals);
     }
 
     private static boolean isIn(Snapshot snapshot, SnapshotRepository repository) {

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.verification.Counts;
 import java.util.Optional;
 
@@ -22,4 +23,6 @@ interface SnapshotReferences {
 
     /** The counts from before the snapshot; empty if there are none. */
     Optional<Counts> counts(Snapshot snapshot);
+
+    RepositoryStatuses repositoryStatuses();
 }

@@ -5,8 +5,10 @@ import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.api.snapshot.SnapshotStatus.ShardFailure;
+import dev.shardwright.connection.ErrorText;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.kubernetes.Origin;
@@ -17,9 +19,13 @@ import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Mount;
+import dev.shardwright.trust.TrustRule;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -130,7 +136,11 @@ final class SnapshotReport {
     }
 
     private SnapshotStatus partial(SnapshotInfo info, Counts counts) {
-        String message = info.shards().failed() + " of " + info.shards().total()
+        String cause = info.failures().stream()
+                .findFirst()
+                .map(shard -> ShortText.of(ErrorText.steady(shard.reason()), 2 * LONGEST_REASON) + ": ")
+                .orElse("");
+        String message = cause + info.shards().failed() + " of " + info.shards().total()
                 + " shards are not in the snapshot, see status.failures. The other indices can be restored. To"
                 + " restore these indices without the missing shards, set spec.partial: true in the Restore";
         return with(ended(info, counts, endOf(info)), "False", SnapshotReason.Partial, message, null);
@@ -142,8 +152,8 @@ final class SnapshotReport {
                 .map(e -> e.getKey() + " (" + shortened(e.getValue().uncounted()) + ")")
                 .toList();
         String message = info.indices().size() + " indices with "
-                + info.shards().total() + " shards, "
-                + counts.documents() + " documents" + others(info)
+                + info.shards().total() + " shards"
+                + (hasNumber(counts) ? ", " + counts.documents() + " documents" : "") + others(info)
                 + (Origin.isCopy(resource) ? ". No new snapshot was taken: this one is from " + endOf(info) : "")
                 + (counts.mounts().isEmpty() ? "" : ". Note that " + Mount.describe(counts.mounts()))
                 + (uncounted.isEmpty()
@@ -151,6 +161,10 @@ final class SnapshotReport {
                         : ". A Restore cannot compare these indices, because they were not counted: "
                                 + ShortList.of(uncounted, LISTED));
         return with(ended(info, counts, endOf(info)), "True", SnapshotReason.Completed, message, null);
+    }
+
+    private static boolean hasNumber(Counts counts) {
+        return counts.indices().isEmpty() || counts.indices().values().stream().anyMatch(IndexCount::isCounted);
     }
 
     /** What the snapshot contains in addition to indices. */
@@ -172,6 +186,26 @@ final class SnapshotReport {
     /** The snapshot was complete, and cannot be read now. */
     SnapshotStatus lost(String message) {
         return with(before, "False", SnapshotReason.SnapshotLost, message, null);
+    }
+
+    /** The status of a finished Snapshot, with the condition Trusted exactly if it is in doubt. */
+    SnapshotStatus trusted(SnapshotRepository repository) {
+        List<Condition> conditions = new ArrayList<>(before.conditions());
+        boolean isInDoubt = TrustRule.of(resource, Optional.of(repository)).isInDoubt();
+        if (conditions.removeIf(condition -> condition.getType().equals(TrustRule.CONDITION)) == isInDoubt) {
+            return before;
+        }
+        if (isInDoubt) {
+            conditions.add(Conditions.of(
+                    resource,
+                    now,
+                    TrustRule.CONDITION,
+                    "False",
+                    SnapshotReason.SnapshotsInDoubt,
+                    "it may need files that could not be read: see status.doubt of SnapshotRepository "
+                            + repository.getMetadata().getName()));
+        }
+        return before.toBuilder().conditions(conditions).build();
     }
 
     /** A lost snapshot can be read again. */
@@ -210,7 +244,7 @@ final class SnapshotReport {
                                                 : before.bytes().done()))
                 .eta(null)
                 .indices(info.indices().size())
-                .documents(counts == null ? before.documents() : Long.valueOf(counts.documents()))
+                .documents(counts == null || !hasNumber(counts) ? before.documents() : Long.valueOf(counts.documents()))
                 .duration(info.start()
                         .flatMap(start -> info.end().map(end -> Progress.format(Duration.between(start, end))))
                         .orElse(null))

@@ -16,6 +16,7 @@ import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -131,6 +132,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
             }
+            new FailedSnapshot(run, references, cluster).refused(why);
             throw Refusals.of(why);
         }
         return find().orElseThrow(() -> new WaitingException(
@@ -155,6 +157,9 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     /** Counts the documents again, to find out what was written during the snapshot. */
     private void complete(SnapshotInfo info) {
+        if (info.state() != SnapshotInfo.State.SUCCESS && !Origin.isCopy(run.resource())) {
+            new FailedSnapshot(run, references, cluster).ended(info);
+        }
         switch (info.state()) {
             case SUCCESS, PARTIAL -> {
                 boolean isCopy = Origin.isCopy(run.resource());
@@ -180,8 +185,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                                 : report().failed(
                                                 info,
                                                 SnapshotReason.Failed,
-                                                "the snapshot failed, and nothing can be restored from it: "
-                                                        + info.reason()));
+                                                (info.reason().isEmpty() ? "" : info.reason() + ": ")
+                                                        + "the snapshot failed, and nothing can be restored from it"));
             case INCOMPATIBLE, IN_PROGRESS ->
                 run.write(report().failed(
                                 info, SnapshotReason.Failed, "this version of Elasticsearch cannot read the snapshot"));
@@ -212,16 +217,21 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             run.sleep(Duration.between(run.now(), again));
         }
         return Optional.of(readSnapshot()
-                .orElseThrow(() -> new FailedException(
-                        SnapshotReason.SnapshotMissing, "snapshot " + name + " no longer exists in the repository")));
+                .orElseThrow(() -> status().duration() == null
+                        ? new FailedSnapshot(run, references, cluster).unfinished(repository())
+                        : new FailedException(
+                                SnapshotReason.SnapshotMissing,
+                                "snapshot " + name + " no longer exists in the repository")));
     }
 
     private Optional<SnapshotInfo> readSnapshot() {
         String repository = repository();
         Outcome<Optional<SnapshotInfo>> outcome = cluster.ask(api -> api.snapshot(repository, status().snapshot()));
         return switch (outcome) {
-            case Outcome.Refused<Optional<SnapshotInfo>>(var why) ->
+            case Outcome.Refused<Optional<SnapshotInfo>>(var why) -> {
+                new FailedSnapshot(run, references, cluster).refused(why);
                 throw new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
+            }
             case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> {
                 if (info.isPresent() && !SnapshotCounts.isTakenFor(run.resource(), info.get())) {
                     throw new FailedException(
@@ -265,6 +275,11 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         SnapshotSpec spec = run.resource().getSpec();
         Map<String, String> marks = new TreeMap<>();
         marks.put(SnapshotMetadata.UID, run.resource().getMetadata().getUid());
+        marks.put(
+                SnapshotMetadata.SELECTION,
+                Labels.annotation(run.resource(), SnapshotMetadata.SELECTION)
+                        .filter(text -> text.matches("[*]?\\w{1,20}"))
+                        .orElseGet(() -> SnapshotMetadata.selection(spec.indices())));
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
         Optional.ofNullable(counts.streams())
@@ -318,7 +333,10 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             @Override
             public void run() {
                 remaining.run();
-                references.repository(run.resource()).ifPresent(repository -> presence.run(run, repository, cluster));
+                references.repository(run.resource()).ifPresent(repository -> {
+                    presence.run(run, repository, cluster);
+                    run.write(new SnapshotReport(run.resource(), run.now()).trusted(repository));
+                });
             }
 
             @Override

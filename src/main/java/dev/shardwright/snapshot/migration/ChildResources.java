@@ -122,7 +122,8 @@ record ChildResources(Migration migration) {
                 place.basePath(),
                 place.pathStyleAccess(),
                 Optional.ofNullable(side.s3Client()).orElse(place.client()),
-                Optional.ofNullable(side.s3Credentials()).orElse(place.credentials()));
+                Optional.ofNullable(side.s3Credentials()).orElse(place.credentials()),
+                place.caSecretName());
     }
 
     private static FsLocation fs(FsLocation place, MigrationSide side) {

@@ -14,7 +14,7 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Condition;

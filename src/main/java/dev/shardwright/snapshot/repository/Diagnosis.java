@@ -17,8 +17,10 @@ import java.util.regex.Pattern;
  * @param reason the reason of the condition
  * @param message the node, the error code, and what to do
  */
-record Diagnosis(SnapshotReason reason, String message) {
+public record Diagnosis(SnapshotReason reason, String message) {
     private static final Pattern TYPE_OF_PLUGIN = Pattern.compile("repository type \\[(s3|gcs|azure)]");
+    private static final Sign WRONG_HASH =
+            Sign.code("XAmzContentSHA256Mismatch", "x-amz-content-sha256", "Content-SHA256", "aws-chunked");
 
     /**
      * The texts of the error messages for each reason. A text appears only in messages for its reason. The first reason
@@ -41,6 +43,16 @@ record Diagnosis(SnapshotReason reason, String message) {
                     Sign.code("InvalidToken", "provided token is malformed"),
                     Sign.code("AuthenticationFailed", "Server failed to authenticate the request"),
                     Sign.code("invalid_grant", "Invalid JWT Signature")),
+            new Symptom(
+                    SnapshotReason.StorageIncompatible,
+                    WRONG_HASH,
+                    Sign.code("NotImplemented", "functionality that is not implemented", "Status Code: 501")),
+            new Symptom(
+                    SnapshotReason.StorageFull,
+                    Sign.words("quota exceeded"),
+                    Sign.code("QuotaExceeded"),
+                    Sign.words("Status Code: 507"),
+                    Sign.words("No space left on device")),
             new Symptom(
                     SnapshotReason.WrongRegion,
                     Sign.code("AuthorizationHeaderMalformed", "authorization header is malformed"),
@@ -131,7 +143,7 @@ record Diagnosis(SnapshotReason reason, String message) {
     private record Message(Optional<String> node, String text) {}
 
     /** Finds the reason for an error response. The result does not depend on the order of the nodes in it. */
-    static Diagnosis of(ErrorResponse error) {
+    public static Diagnosis of(ErrorResponse error) {
         List<Message> messages = messages(error);
         for (Symptom symptom : SYMPTOMS) {
             for (Message message : messages) {
@@ -153,6 +165,12 @@ record Diagnosis(SnapshotReason reason, String message) {
             return "install the plugin repository-" + type.group(1) + " on every node. For an ElasticCluster, add it to"
                     + " spec.plugins, or use a spec.image that has it";
         }
+        if (reason == SnapshotReason.StorageIncompatible) {
+            return WRONG_HASH.isIn(message.text())
+                    ? "update the storage service, or add disable_chunked_encoding: \"true\" to spec.settings"
+                    : "from 9.2, Elasticsearch writes conditionally. Update the storage service, or add"
+                            + " unsafely_incompatible_with_s3_conditional_writes: \"true\" to spec.settings";
+        }
         return reason.text(SnapshotReason.Of.Repository).orElseThrow().help();
     }
 
@@ -161,6 +179,7 @@ record Diagnosis(SnapshotReason reason, String message) {
         return reason == SnapshotReason.UnknownClient
                 || reason == SnapshotReason.WrongKey
                 || reason == SnapshotReason.NoCredentials
+                || reason == SnapshotReason.CertificateNotTrusted
                 || reason == SnapshotReason.AccessDenied;
     }
 

@@ -7,6 +7,7 @@ import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The objects that SnapshotRepositories depend on, from the caches of the operator. */
 final class KubernetesRepositoryReferences implements RepositoryReferences, WorkflowReconciler.RelatedObjects {
@@ -91,10 +94,21 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
 
     @Override
     public Optional<Secret> credentials(SnapshotRepository repository) {
-        Optional<String> name = credentialsName(repository);
-        Map<String, Optional<Secret>> watched = secrets.of(
-                ResourceID.fromResource(repository), name.map(Set::of).orElse(Set.of()));
-        return name.flatMap(watched::get).filter(secret -> !NamedSecrets.isMadeByOperator(secret));
+        return credentialsName(repository)
+                .flatMap(watched(repository)::get)
+                .filter(secret -> !NamedSecrets.isMadeByOperator(secret));
+    }
+
+    @Override
+    public Optional<Secret> authority(SnapshotRepository repository) {
+        return StorageAuthorities.secretName(repository).flatMap(watched(repository)::get);
+    }
+
+    private Map<String, Optional<Secret>> watched(SnapshotRepository repository) {
+        return secrets.of(
+                ResourceID.fromResource(repository),
+                Stream.concat(credentialsName(repository).stream(), StorageAuthorities.secretName(repository).stream())
+                        .collect(Collectors.toSet()));
     }
 
     private static Optional<String> credentialsName(SnapshotRepository repository) {

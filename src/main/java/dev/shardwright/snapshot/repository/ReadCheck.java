@@ -5,11 +5,13 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.trust.ReadErrors;
 import dev.shardwright.workflow.FailedException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Checks that the snapshots of a repository can be read. The verification of Elasticsearch does not show this: it uses
@@ -19,8 +21,9 @@ import java.util.Optional;
  *
  * @param found the registration in the cluster
  * @param isExternal such a server may be unable to sort and limit a list
+ * @param damaged is called with an error that names a missing or damaged file
  */
-record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) {
+record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal, Consumer<String> damaged) {
 
     /**
      * Reads a snapshot, and returns its name; empty if there is none.
@@ -73,6 +76,9 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal) 
 
     private FailedException unreadable(ErrorResponse why) {
         Diagnosis diagnosis = Diagnosis.of(why);
+        if (diagnosis.reason() == SnapshotReason.NotVerified && ReadErrors.namesDamage(diagnosis.message())) {
+            damaged.accept(diagnosis.message());
+        }
         return new FailedException(
                 diagnosis.reason(),
                 "the snapshots cannot be read: " + diagnosis.message()

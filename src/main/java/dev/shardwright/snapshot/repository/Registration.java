@@ -5,6 +5,8 @@ import dev.shardwright.elasticsearch.repository.RepositoryType;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.trust.DoubtRule;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,6 +110,18 @@ public record Registration(String name, String type, Map<String, String> setting
 
     boolean isDirectory() {
         return type.equals("fs");
+    }
+
+    boolean hasPlaceOf(Registration other) {
+        return isSamePlace(new RepositoryInfo(other.type, Optional.empty(), other.settings));
+    }
+
+    /** Another address of the service, or another client, can lead to the same files. */
+    DoubtRule.Storage storage(Optional<String> uuid) {
+        Map<String, String> place = new TreeMap<>(
+                RepositoryTypes.named(type).map(known -> place(known, settings)).orElse(Map.of()));
+        place.keySet().removeAll(Set.of("endpoint", "client"));
+        return new DoubtRule.Storage(Digest.shortOf(List.of(type, place.isEmpty() ? name : place)), uuid);
     }
 
     private boolean isSamePlace(RepositoryInfo other) {

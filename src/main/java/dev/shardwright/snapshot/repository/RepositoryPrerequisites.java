@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.FailedException;
@@ -29,6 +30,15 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
                                 .filter(other -> refusal(other).isEmpty())
                                 .toList()));
         require(SnapshotReason.SecretMissing, missingCredentials());
+        require(
+                SnapshotReason.SecretMissing,
+                StorageAuthorities.secretName(repository)
+                        .filter(name -> references
+                                .authority(repository)
+                                .flatMap(StorageAuthorities::in)
+                                .isEmpty())
+                        .map(name -> "s3.caSecretName: this namespace needs a Secret " + name
+                                + " whose key ca.crt has certificates in PEM format. Create or correct it"));
         // A cluster that is only unreachable says nothing about the repository. The first request waits for it, and
         // Ready is Unknown, not False.
         if (references.cluster(repository) instanceof LinkState.Unusable(var reason, var message)

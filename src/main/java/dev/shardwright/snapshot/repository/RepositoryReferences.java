@@ -38,6 +38,9 @@ interface RepositoryReferences {
     /** The Secret with the credentials, if it exists and was created by a user. */
     Optional<Secret> credentials(SnapshotRepository repository);
 
+    /** The Secret of s3.caSecretName, if it exists. */
+    Optional<Secret> authority(SnapshotRepository repository);
+
     /** The SnapshotRepositories in all namespaces that have the same cluster. There may be others among them. */
     Collection<SnapshotRepository> ofSameCluster(SnapshotRepository repository);
 

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -11,9 +12,13 @@ import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
+import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.trust.RepositoryReadiness;
+import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,7 +85,8 @@ record RepositoryReport(
             RepositoryInfo found,
             OwnRegistrations own,
             Optional<String> read,
-            Optional<String> notDurable) {
+            Optional<String> notDurable,
+            Optional<Doubt> doubt) {
         Registration shown = Registration.of(wanted.name(), found);
         String others = own.include(wanted.name(), found)
                 ? ""
@@ -105,12 +111,14 @@ record RepositoryReport(
                 .verifiedNodes(nodes)
                 .readSnapshot(read.orElse(null))
                 .writesTo(writesTo)
+                .doubt(doubt.orElse(null))
+                .checkRequestedBy(null)
                 .registered(wanted.digest())
                 .ownRegistrations(own.digests())
                 .conditions(
                         notDurable.isPresent()
-                                ? conditions("False", SnapshotReason.StorageNotDurable, notDurable.get())
-                                : conditions("True", SnapshotReason.Verified, proof + others))
+                                ? conditions("False", SnapshotReason.StorageNotDurable, notDurable.get(), doubt)
+                                : conditions("True", SnapshotReason.Verified, proof + others, doubt))
                 .build();
     }
 
@@ -119,7 +127,7 @@ record RepositoryReport(
      * another registration or fewer nodes.
      */
     Optional<Duration> verifiedFor(Duration lasts) {
-        if (written().isEmpty() || !RepositoryReadiness.isVerified(resource)) {
+        if (written().isEmpty() || Evidence.isCheckRequested(resource) || !RepositoryReadiness.isVerified(resource)) {
             return Optional.empty();
         }
         SnapshotRepositoryStatus status = written().get();
@@ -141,7 +149,7 @@ record RepositoryReport(
 
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
-                .conditions(conditions(ready, reason, message))
+                .conditions(conditions(ready, reason, message, DoubtRule.in(resource)))
                 .build();
     }
 
@@ -155,8 +163,18 @@ record RepositoryReport(
                 .repository(wanted.name());
     }
 
-    private List<Condition> conditions(String ready, Reason reason, String message) {
-        return StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message)));
+    private List<Condition> conditions(String ready, Reason reason, String message, Optional<Doubt> doubt) {
+        List<Condition> results = new ArrayList<>(List.of(Conditions.of(resource, now, READY, ready, reason, message)));
+        // It stays ready: a damaged backup is still worth writing to, and only a restore can clear it.
+        doubt.filter(Doubt::awaitsReading)
+                .ifPresent(open -> results.add(Conditions.of(
+                        resource,
+                        now,
+                        TrustRule.CONDITION,
+                        "False",
+                        SnapshotReason.SnapshotsInDoubt,
+                        TrustRule.describe(open, resource))));
+        return StalledRule.with(resource, now, results);
     }
 
     private Optional<SnapshotRepositoryStatus> written() {

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.External;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
@@ -9,11 +10,13 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.snapshot.repository.Registration.Usability;
+import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -64,6 +67,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         /** Whether the cluster has accepted it. */
         private boolean isAccepted;
 
+        /** The doubt of which the cluster has a copy. */
+        private Optional<Doubt> marked = Optional.empty();
+
         private Optional<Verification> verification = Optional.empty();
     }
 
@@ -95,6 +101,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         references.cluster(run.resource()).requireSeen();
         try {
             new RepositoryPrerequisites(run.resource(), references).check();
+            copyDoubt();
             if (!isVerified()) {
                 boolean isNew = register();
                 if (isNew || !isVerifiedByEarlierProcess()) {
@@ -112,6 +119,18 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         } catch (WaitingException e) {
             run.write(waiting(e));
             run.repeatAfter(RETRY_WITHOUT_ANSWER);
+        }
+    }
+
+    private void copyDoubt() {
+        Optional<Doubt> doubt = DoubtRule.in(run.resource());
+        try {
+            if (!doubt.equals(memory.marked)) {
+                doubt.ifPresent(new DoubtMarks(cluster)::write);
+                memory.marked = doubt;
+            }
+        } catch (WaitingException e) {
+            // The next check tries again. A missing copy must not stop snapshots and restores.
         }
     }
 
@@ -231,7 +250,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         Registration found = Registration.of(wanted.name(), registered.get());
         Optional<String> notDurable = whyNotDurable(found, nodes);
-        Optional<String> read = read(found, notDurable);
+        DoubtCheck doubts =
+                new DoubtCheck(run, cluster, wanted.storage(registered.get().uuid()));
+        Optional<String> read = read(found, notDurable, doubts);
+        Optional<Doubt> doubt = doubts.afterCheck(read);
         // After the last request, because a node can join meanwhile.
         Set<String> missing = new TreeSet<>(members());
         missing.removeAll(nodes);
@@ -243,14 +265,20 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             : "these nodes have not verified the repository yet: " + String.join(", ", missing));
         }
         memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes), pods));
-        run.write(report().verified(start, nodes.size(), registered.get(), own(registered.get()), read, notDurable));
+        run.write(report().verified(
+                        start, nodes.size(), registered.get(), own(registered.get()), read, notDurable, doubt));
     }
 
     /** If the storage does not last, that is the probable cause of snapshots that cannot be read. */
-    private Optional<String> read(Registration found, Optional<String> notDurable) {
+    private Optional<String> read(Registration found, Optional<String> notDurable, DoubtCheck doubts) {
+        Optional<String> known = report().readSnapshot();
         try {
-            return new ReadCheck(cluster, found, run.resource().getSpec().external() != null)
-                    .read(report().readSnapshot());
+            return new ReadCheck(
+                            cluster,
+                            found,
+                            run.resource().getSpec().external() != null,
+                            cause -> doubts.unreadable(known.orElse("_all"), cause))
+                    .read(known);
         } catch (FailedException e) {
             throw notDurable.isEmpty()
                     ? e
@@ -340,7 +368,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         String restart =
                 "nodes load the credentials of a repository when they restart, and some have not restarted yet."
                         + " See ElasticCluster " + RepositoryReport.cluster(run.resource()) + ": " + changing.get();
-        if (diagnosis.reason() == SnapshotReason.UnknownClient) {
+        if (diagnosis.reason() == SnapshotReason.UnknownClient
+                || (diagnosis.reason() == SnapshotReason.CertificateNotTrusted
+                        && StorageAuthorities.secretName(run.resource()).isPresent())) {
             return new WaitingException(SnapshotReason.ClusterChanging, restart);
         }
         return new FailedException(

@@ -53,6 +53,7 @@ public final class SnapshotRepositoryReconciler
             EventSourceContext<SnapshotRepository> context) {
         references = new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
+        signal.onUpdate(Evidence::hasChanged);
         return List.of(signal);
     }
 

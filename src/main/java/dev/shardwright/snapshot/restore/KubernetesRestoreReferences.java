@@ -4,10 +4,12 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -119,9 +121,17 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
 
     @Override
     public Optional<Counts> counts(Restore restore, String name) {
+        boolean needsCounts = restore.getSpec().verification() != Verification.None
+                && restore.getSpec().compareWith() == null;
         return snapshot(restore)
+                .or(() -> needsCounts ? takenBy(restore, name) : Optional.empty())
                 .flatMap(snapshot -> CountsFile.findFinal(client, snapshot))
                 .filter(counts -> counts.snapshot().equals(name));
+    }
+
+    /** The name of a snapshot is that of its Snapshot, and a part of the UID. */
+    private Optional<Snapshot> takenBy(Restore restore, String name) {
+        return snapshots.get(inSameNamespace(restore, name.replaceFirst("-[0-9a-f]{8}$", "")));
     }
 
     @Override
@@ -152,5 +162,10 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public void close() {
         comparedWith.close();
+    }
+
+    @Override
+    public RepositoryStatuses repositoryStatuses() {
+        return RepositoryStatuses.of(client);
     }
 }

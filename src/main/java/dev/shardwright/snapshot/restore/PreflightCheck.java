@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Preflight;
+import dev.shardwright.api.snapshot.PreflightBuilder;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks whether a restore is possible before anything is changed. It finds all problems, not only the first one. It
@@ -51,6 +53,17 @@ final class PreflightCheck {
      * @param record what the restore would do
      */
     record Result(Preflight preflight, List<Obstacle> obstacles, RestoreRecord record) {
+        Result with(List<Obstacle> all, List<String> moreNotes) {
+            return new Result(
+                    PreflightBuilder.builder(preflight)
+                            .obstacles(all.stream().map(Obstacle::message).toList())
+                            .notes(Stream.concat(preflight.notes().stream(), moreNotes.stream())
+                                    .toList())
+                            .build(),
+                    all,
+                    record);
+        }
+
         /** Whether the restore would be possible with other nodes. */
         boolean lacksOnlyNodes() {
             return !obstacles.isEmpty()

@@ -8,6 +8,8 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
@@ -16,7 +18,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Sets index settings back if a Restore is deleted before it has finished. The finalizer is kept until then. Restored
- * indices are kept.
+ * indices are kept, except {@link TestCopies}.
  */
 final class RestoreDeletion implements Workflow<RestoreStatus> {
     private final WorkflowRun<Restore, RestoreStatus> run;
@@ -48,17 +50,25 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                     restore,
                     "status.record cannot be read. The restored indices may still have temporary"
                             + " settings, and indices that should be overwritten may be closed");
-        } else if (!record.get().hasNothingToUndo()) {
+        } else if (!record.get().hasNothingToUndo() || TestCopies.areMadeBy(restore)) {
             undoChanges(restore, record.get());
         }
     }
 
     private void undoChanges(Restore restore, RestoreRecord record) {
         if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, record.place())) {
-            leftBehind.accept(restore, record.changed());
+            leftBehind.accept(
+                    restore,
+                    TestCopies.areMadeBy(restore)
+                            ? "these copies were not deleted: " + ShortList.of(record.targetNames())
+                            : record.changed());
             return;
         }
         TargetCluster cluster = clusters.at(() -> references.cluster(restore, record.place()), run::check);
+        if (TestCopies.areMadeBy(restore)) {
+            new CopyRemoval(cluster, restore, record).run();
+            return;
+        }
         Optional<ErrorResponse> refusal = record.undo().apply(cluster);
         if (refusal.isPresent()) {
             throw new WaitingException(ConnectionReason.Refused, ErrorText.of(refusal.get()));

@@ -24,7 +24,12 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
     /** A Restore is the same if its name, its snapshot and its indices are. */
     static String name(Restore restore) {
         RestoreSpec spec = restore.getSpec();
-        return Marks.name(restore, spec.snapshotRef(), spec.snapshot(), spec.indices(), spec.rename());
+        return Marks.name(
+                restore,
+                spec.snapshotRef(),
+                spec.latest() == null ? spec.snapshot() : spec.latest(),
+                spec.indices(),
+                spec.rename());
     }
 
     /** Drills and Migrations create many Restores, and each of them only once. */

@@ -12,6 +12,7 @@ import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.trust.ReadErrors;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,16 +107,44 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
      */
     Optional<String> failure() {
         boolean working = primaries().anyMatch(p -> p.copy().state() == ShardCopy.State.INITIALIZING);
-        return working
-                ? Optional.empty()
-                : primaries()
-                        .filter(p -> isGivenUp(p.copy()))
-                        .findFirst()
-                        .map(p -> "shard " + p.copy().shard() + " of " + p.index() + ": "
-                                + p.copy()
-                                        .unassigned()
-                                        .map(RestoreProgress::describe)
-                                        .orElse("it is not allocated to a node"));
+        return working ? Optional.empty() : firstFailure();
+    }
+
+    /** The same, also while other shards are being restored. */
+    Optional<String> firstFailure() {
+        return damage().or(() -> givenUp(why -> true));
+    }
+
+    /** Such a shard whose error counts against the snapshot. One that no node has tried says nothing about it. */
+    Optional<String> damage() {
+        return givenUp(
+                why -> why.reason().equals("ALLOCATION_FAILED") && ReadErrors.countsAgainstSnapshot(why.details()));
+    }
+
+    /** A shard whose node has left. */
+    Optional<String> lostShard() {
+        return primaries()
+                .filter(p -> p.copy().state() == ShardCopy.State.UNASSIGNED
+                        && p.copy()
+                                .unassigned()
+                                .filter(why -> why.reason().startsWith("NODE_"))
+                                .isPresent())
+                .findFirst()
+                .map(p -> "shard " + p.copy().shard() + " of " + p.index());
+    }
+
+    /** The indices of which a shard is not restored. */
+    Set<String> unfinished() {
+        return primaries().filter(p -> !isActive(p.copy())).map(Primary::index).collect(Collectors.toSet());
+    }
+
+    private Optional<String> givenUp(Predicate<Unassigned> which) {
+        return primaries()
+                .filter(p -> isGivenUp(p.copy())
+                        && p.copy().unassigned().filter(which).isPresent())
+                .findFirst()
+                .map(p -> "shard " + p.copy().shard() + " of " + p.index() + ": "
+                        + p.copy().unassigned().map(RestoreProgress::describe).orElse("it is not allocated to a node"));
     }
 
     /** An unassigned shard that does not only wait for others, with the reason. */

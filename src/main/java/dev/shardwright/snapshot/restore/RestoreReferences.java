@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -35,4 +36,6 @@ interface RestoreReferences {
 
     /** The record of what the restore does; empty if it cannot be read. */
     Optional<RestoreRecord> record(Restore restore);
+
+    RepositoryStatuses repositoryStatuses();
 }

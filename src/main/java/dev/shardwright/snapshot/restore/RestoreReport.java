@@ -15,6 +15,7 @@ import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
@@ -177,7 +178,7 @@ final class RestoreReport {
                 at(Step.PuttingBack).verification(result),
                 UNKNOWN,
                 SnapshotReason.PuttingBack,
-                "setting the index settings back");
+                TestCopies.areMadeBy(resource) ? "deleting the restored copies" : "setting the index settings back");
     }
 
     /** The documents do not match or could not be compared, and the settings are being set back. */
@@ -203,7 +204,8 @@ final class RestoreReport {
                     ended,
                     "True",
                     SnapshotReason.NotVerified,
-                    "restored. The documents were not compared, because spec.verification is None"
+                    "restored " + record.targets().size()
+                            + " indices. The documents were not compared, because spec.verification is None"
                             + remarks(record, expected));
         }
         VerificationResult result = before.verification();
@@ -244,11 +246,15 @@ final class RestoreReport {
     }
 
     /** What a user must know about the restore in addition to the comparison. */
-    private static String remarks(RestoreRecord record, Optional<Counts> expected) {
+    private String remarks(RestoreRecord record, Optional<Counts> expected) {
         Coverage coverage = record.coverage();
         Map<String, Mount> mounts =
                 MountCheck.of(record.targets().keySet(), expected).mounts();
-        return (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
+        return ". From snapshot " + record.place().snapshot()
+                + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
+                + (record.targets().isEmpty() ? "" : ": " + ShortList.of(record.targetNames(), LISTED))
+                + (before.choice() == null ? "" : ". " + before.choice())
+                + (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
                 + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
                 + (coverage.lifecycles().isEmpty()
                         ? ""

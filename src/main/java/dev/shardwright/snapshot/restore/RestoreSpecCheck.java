@@ -3,12 +3,22 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Timestamps;
 import java.util.Map;
 import java.util.Optional;
 
 /** Finds the mistakes in the spec of a Restore that need no request. */
 public final class RestoreSpecCheck {
     private RestoreSpecCheck() {}
+
+    /** The first problem of a spec. */
+    public static Optional<String> of(RestoreSpec spec) {
+        return Optional.ofNullable(spec.latest())
+                .map(RestoreSpec.Latest::before)
+                .filter(time -> Timestamps.parse(time).isEmpty())
+                .map(time -> "spec.latest.before: " + time + " is not a time: use for example 2026-11-22T09:30:00Z")
+                .or(() -> ofOptions(spec.rename(), spec.indexSettings()));
+    }
 
     /** The first problem of the options that a Restore and a Migration have. Both can be null. */
     public static Optional<String> ofOptions(Rename rename, Map<String, Object> indexSettings) {

@@ -7,12 +7,14 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.verification.MemberNames;
 import dev.shardwright.workflow.FailedException;
@@ -29,8 +31,14 @@ import java.util.regex.Pattern;
  * Starts a restore in Elasticsearch once. Only the cluster shows whether it has started.
  *
  * @param save writes another record to the status
+ * @param refused is called when Elasticsearch refuses to start the restore
  */
-record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord record, Consumer<RestoreRecord> save) {
+record RestoreStarter(
+        TargetCluster cluster,
+        Restore restore,
+        RestoreRecord record,
+        Consumer<RestoreRecord> save,
+        Consumer<ErrorResponse> refused) {
     private static final Pattern SYSTEM_STREAM = Pattern.compile("requested system data stream \\[([^]]+)]");
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
@@ -67,7 +75,7 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
 
     private RestoreRecord continueWith(RestoreRecord next) {
         save.accept(next);
-        RestoreStarter starter = new RestoreStarter(cluster, restore, next, save);
+        RestoreStarter starter = new RestoreStarter(cluster, restore, next, save, refused);
         return next.names().isEmpty() ? starter.startState() : starter.startIndices();
     }
 
@@ -199,7 +207,10 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
         }
     }
 
-    private static void requireStarted(Outcome<Done> outcome) {
+    private void requireStarted(Outcome<Done> outcome) {
+        if (outcome instanceof Outcome.Refused<Done>(var why)) {
+            refused.accept(why);
+        }
         requireAccepted(
                 outcome,
                 "Elasticsearch refused the restore, and nothing was restored: ",
@@ -243,8 +254,11 @@ record RestoreStarter(TargetCluster cluster, Restore restore, RestoreRecord reco
     }
 
     private Reply<Outcome<Done>> send(DataApi api) {
+        NewRestore wanted = NewRestore.of(spec(), record.names());
         return api.startRestore(
-                record.place().repository(), record.place().snapshot(), NewRestore.of(spec(), record.names()));
+                record.place().repository(),
+                record.place().snapshot(),
+                TestCopies.areMadeBy(restore) ? wanted.asTestCopy() : wanted);
     }
 
     private boolean isForeign(IndexDetails index) {

@@ -15,6 +15,8 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.OwnObjects;
@@ -24,8 +26,6 @@ import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,15 +38,11 @@ import java.util.TreeSet;
  * of what is restored and what must be set back. After a restart, the workflow continues with the step in the status.
  */
 final class RestoreWorkflow implements Workflow<RestoreStatus> {
-    /** The only node that may hold an index can be restarted during the check. */
-    private static final Duration NODE_STARTS = Duration.ofMinutes(2);
-
-    private static final Duration PAUSE = Duration.ofSeconds(5);
-
     private final WorkflowRun<Restore, RestoreStatus> run;
     private final RestoreReferences references;
     private final TargetClusters clusters;
     private final OwnObjects objects;
+    private boolean isDamageRecorded;
 
     RestoreWorkflow(
             WorkflowRun<Restore, RestoreStatus> run,
@@ -62,7 +58,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     @Override
     public void run() {
         if (status().startedAt() == null && status().finishedAt() == null) {
-            check();
+            new RestorePreparation(run, references, clusters).check();
         }
         if (status().finishedAt() == null) {
             restore(record());
@@ -92,69 +88,6 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         run.write(ended);
     }
 
-    /** Checks whether the restore can be done, and records what it will do. */
-    private void check() {
-        Optional<RepeatRule.Refusal> orphan = RepeatRule.withoutOwner(run.resource());
-        if (orphan.isPresent()) {
-            run.write(new RestoreReport(run.resource(), run.now()).notRepeated(orphan.get()));
-            return;
-        }
-        try {
-            SnapshotLocation place = chosen(new RestorePrerequisites(run.resource(), references).place());
-            if (status().step() != Step.Checking) {
-                run.write(report(place).checking());
-            }
-            checkSpec();
-            RestoreFacts facts = RestoreFacts.of(cluster(place), place);
-            PreflightCheck.Result result = runPreflight(place, facts);
-            Instant end = run.now().plus(NODE_STARTS);
-            while (result.lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
-                Obstacle why = result.obstacles().getFirst();
-                run.write(report(place).waiting(why.reason(), why.message()));
-                run.sleep(PAUSE);
-                facts = RestoreFacts.of(cluster(place), place);
-                result = runPreflight(place, facts);
-            }
-            run.write(spec().dryRun() ? report(place).checked(result, true) : unlessRepeated(result, facts));
-        } catch (FailedException e) {
-            run.write(new RestoreReport(run.resource(), run.now()).refused(null, e.reason(), e.getMessage()));
-        }
-    }
-
-    /** The status after the check, which depends on whether this Restore has run before. */
-    private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
-        RestoreRecord record = result.record();
-        RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
-        RestoreRecord next = spec().includeGlobalState() ? record.withMarks(rule.marks()) : record;
-        return rule.refusal().map(report(record)::notRepeated).orElseGet(() -> report(record)
-                .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
-    }
-
-    private PreflightCheck.Result runPreflight(SnapshotLocation place, RestoreFacts facts) {
-        return PreflightCheck.of(
-                spec(),
-                place,
-                facts,
-                references.counts(run.resource(), place.snapshot()),
-                () -> references.pods(run.resource(), place),
-                MountCheck.Repositories.of(cluster(place)));
-    }
-
-    /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
-    private SnapshotLocation chosen(SnapshotLocation place) {
-        return place.snapshot().equals(LatestSnapshot.WANTED)
-                ? place.with(
-                        LatestSnapshot.of(cluster(place).require(api -> api.snapshots(place.repository())), spec()))
-                : place;
-    }
-
-    private void checkSpec() {
-        Optional<String> problem = RestoreSpecCheck.ofOptions(spec().rename(), spec().indexSettings());
-        if (problem.isPresent()) {
-            throw new FailedException(SnapshotReason.InvalidSpec, problem.get());
-        }
-    }
-
     /**
      * Starts the restore in Elasticsearch if it has not started yet. The settings of the indices are recorded before
      * they are changed.
@@ -164,7 +97,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                         cluster(record.place()),
                         run.resource(),
                         record,
-                        next -> run.write(report(record).recorded(next)))
+                        next -> run.write(report(record).recorded(next)),
+                        evidence(record)::refused)
                 .start();
         RestoreRecord started = record.made() == null ? withExcuses(found, record) : record;
         run.write(report(record).restoring(started));
@@ -222,6 +156,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     /** Counts the documents and compares them with the expected numbers. */
     private void verify(RestoreRecord record) {
         if (spec().verification() == Verification.None) {
+            evidence(record).read();
             run.write(report(record).compared(null));
             return;
         }
@@ -233,6 +168,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
         Comparison comparison =
                 new RestoreVerifier(run, references, clusters, cluster(record.place()), record).compare(progress);
+        evidence(record).compared(comparison);
         List<Mismatch> all = comparison.forFile();
         boolean stored = !all.isEmpty() && objects.write(run.resource(), MismatchFile.of(run.resource(), all));
         VerificationResult result = comparison.result(stored ? MismatchFile.name(run.resource()) : null);
@@ -244,6 +180,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     /** Sets settings back, and opens indices that were closed but not overwritten. */
     private void undoChanges(RestoreRecord record) {
+        if (TestCopies.areMadeBy(run.resource())) {
+            new CopyRemoval(cluster(record.place()), run.resource(), record).run();
+            return;
+        }
         Optional<ErrorResponse> refusal = record.undo().apply(cluster(record.place()));
         if (refusal.isPresent()) {
             throw new WaitingException(
@@ -258,10 +198,27 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      */
     private RestoreProgress progress(RestoreRecord record) {
         RestoreProgress progress = RestoreProgress.of(cluster(record.place()), record);
-        Optional<String> failure = progress.failure();
+        Optional<String> damage = progress.damage();
+        if (damage.isPresent() && !isDamageRecorded) {
+            evidence(record).unreadable(progress.unfinished(), damage.get());
+            isDamageRecorded = true;
+        }
+        // A failed shard makes the cluster red, so a test does not wait for the others.
+        Optional<String> failure = TestCopies.areMadeBy(run.resource()) ? progress.firstFailure() : progress.failure();
         if (failure.isPresent()) {
             throw new FailedException(
-                    SnapshotReason.RestoreFailed, "Elasticsearch could not restore " + ErrorText.steady(failure.get()));
+                    SnapshotReason.RestoreFailed,
+                    "Elasticsearch could not restore " + ErrorText.steady(failure.get())
+                            + (TestCopies.areMadeBy(run.resource())
+                                    ? ""
+                                    : ". The cluster is red until you delete these indices: "
+                                            + ShortList.of(new TreeSet<>(progress.unfinished()), 5)));
+        }
+        Optional<String> lost = progress.lostShard();
+        if (lost.isPresent() && TestCopies.areMadeBy(run.resource())) {
+            throw new FailedException(
+                    SnapshotReason.RestoreFailed,
+                    "the node with " + lost.get() + " has left the cluster. This says nothing about the snapshot");
         }
         return progress;
     }
@@ -295,11 +252,11 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     private RestoreReport report(RestoreRecord record) {
-        return report(record.place());
+        return new RestoreReport(run.resource(), record.place(), run.now());
     }
 
-    private RestoreReport report(SnapshotLocation place) {
-        return new RestoreReport(run.resource(), place, run.now());
+    private RestoreEvidence evidence(RestoreRecord record) {
+        return new RestoreEvidence(run, references, cluster(record.place()), record);
     }
 
     private RestoreSpec spec() {

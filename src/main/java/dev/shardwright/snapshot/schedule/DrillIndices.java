@@ -75,8 +75,20 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
         return evaluate(
                 named,
                 cluster.ask(api -> api.dataStreams()),
-                cluster.require(api -> api.recoveries(named)),
+                origins(named),
                 cluster.require(api -> api.snapshot(repository, snapshot)));
+    }
+
+    private record ShardOrigin(String index, Optional<ShardRecovery.Source> source) {}
+
+    /** A shard that could not be restored has no recovery. The routing table has its source. */
+    private List<ShardOrigin> origins(List<String> indices) {
+        List<ShardOrigin> origins = new ArrayList<>();
+        cluster.require(api -> api.shardStates(indices)).forEach(index -> index.copies()
+                .forEach(copy -> origins.add(new ShardOrigin(index.index(), copy.source()))));
+        cluster.require(api -> api.recoveries(indices))
+                .forEach(shard -> origins.add(new ShardOrigin(shard.index(), shard.source())));
+        return origins;
     }
 
     /**
@@ -89,15 +101,15 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
     private Found evaluate(
             List<String> named,
             List<DataStreamInfo> streams,
-            List<ShardRecovery> recoveries,
+            List<ShardOrigin> origins,
             Optional<SnapshotInfo> content) {
-        Set<String> ours = recoveries.stream()
+        Set<String> ours = origins.stream()
                 .filter(r -> r.source().filter(s -> isOurs(r.index(), s)).isPresent())
-                .map(ShardRecovery::index)
+                .map(ShardOrigin::index)
                 .collect(Collectors.toSet());
-        Set<String> others = recoveries.stream()
+        Set<String> others = origins.stream()
                 .filter(r -> r.source().isPresent() && !ours.contains(r.index()))
-                .map(ShardRecovery::index)
+                .map(ShardOrigin::index)
                 .collect(Collectors.toSet());
         List<DataStreamInfo> whole = streams.stream()
                 .filter(s -> isDeletable(s.name()) && ours.containsAll(s.all()))

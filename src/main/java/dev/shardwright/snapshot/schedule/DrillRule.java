@@ -32,6 +32,10 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 TemporaryCluster.unprepared(view).filter(waiting -> !now.isBefore(waiting.until()));
         RecordedTimes times = late.map(
                         l -> handled.skipped(l.drill().name(), l.drill().due(), l.why()))
+                .or(() -> view.drills().stream()
+                        .filter(drill -> drill.lackedRoom() && handled.last().equals(Optional.of(drill.due())))
+                        .findFirst()
+                        .map(drill -> handled.skipped(drill.name(), drill.due(), drill.message())))
                 .orElse(handled);
         TemporaryCluster cluster = TemporaryCluster.of(view);
         Optional<Change> cleanup = cleanup(view);

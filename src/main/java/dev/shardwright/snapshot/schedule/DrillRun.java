@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A drill of exactly this schedule: its Restore.
@@ -136,6 +137,18 @@ record DrillRun(Restore restore, Instant due) {
                 && succeeded()
                         .filter(c -> "True".equals(c.getStatus())
                                 && VERIFIED.stream().anyMatch(reason -> reason.isOf(c)))
+                        .isPresent();
+    }
+
+    /** Whether the cluster could not take the copy. That says nothing about the snapshot. */
+    boolean lackedRoom() {
+        return endedAt().isPresent()
+                && succeeded()
+                        .filter(result -> Stream.of(
+                                        SnapshotReason.DiskTooSmall,
+                                        SnapshotReason.TooManyShards,
+                                        SnapshotReason.AllocationDisabled)
+                                .anyMatch(reason -> reason.isOf(result)))
                         .isPresent();
     }
 

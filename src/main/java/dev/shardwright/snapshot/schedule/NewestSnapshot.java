@@ -9,11 +9,11 @@ import java.util.Optional;
 public final class NewestSnapshot {
     private NewestSnapshot() {}
 
-    /** The Snapshot; empty if there is no successful one. */
-    public static Optional<Snapshot> of(String schedule, Collection<Snapshot> snapshots) {
+    /** The Snapshot; empty if there is no successful one. With a name, only that one is considered. */
+    public static Optional<Snapshot> of(String schedule, Optional<String> name, Collection<Snapshot> snapshots) {
         return snapshots.stream()
                 .flatMap(snapshot -> Run.of(schedule, snapshot).stream())
-                .filter(Run::isGood)
+                .filter(run -> run.isGood() && name.orElse(run.name()).equals(run.name()))
                 .max(Comparator.comparing(Run::due))
                 .map(Run::snapshot);
     }

@@ -21,6 +21,8 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
     /** Skipped runs are counted only up to this number. */
     static final int MANY = 100;
 
+    static final String SKIPPED = "skipped: ";
+
     static RecordedTimes ofRuns(SnapshotScheduleStatus status) {
         return status == null
                 ? none()
@@ -30,14 +32,13 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
                         Optional.ofNullable(status.lastMissed()));
     }
 
-    /** The record of the drills. The status has one field for failed and skipped ones. */
     static RecordedTimes ofDrills(SnapshotScheduleStatus status) {
         return status == null
                 ? none()
                 : new RecordedTimes(
                         Optional.ofNullable(status.followedDrill()),
                         Timestamps.parse(status.lastDrillScheduled()),
-                        Optional.ofNullable(status.lastFailedDrill()));
+                        Optional.ofNullable(status.lastSkippedDrill()));
     }
 
     private static RecordedTimes none() {
@@ -80,7 +81,7 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
     /** The run that was due at this time is skipped. */
     RecordedTimes skipped(String name, Instant due, String why) {
         return new RecordedTimes(
-                followed, handled(due).last(), Optional.of(new ScheduledRun(name, due.toString(), "skipped: " + why)));
+                followed, handled(due).last(), Optional.of(new ScheduledRun(name, due.toString(), SKIPPED + why)));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -126,7 +127,9 @@ final class RelatedResources {
 
     private static Optional<String> snapshotOf(Restore restore) {
         SnapshotRef ref = restore.getSpec().snapshotRef();
-        return Optional.ofNullable(ref == null ? restore.getSpec().snapshot() : ref.name());
+        return Optional.ofNullable(restore.getStatus())
+                .map(RestoreStatus::snapshot)
+                .or(() -> Optional.ofNullable(ref == null ? restore.getSpec().snapshot() : ref.name()));
     }
 
     /** The repository of its runs, and that of its drills. */

@@ -5,7 +5,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.trust.RepositoryReadiness;
 import java.util.Optional;
 
 /**

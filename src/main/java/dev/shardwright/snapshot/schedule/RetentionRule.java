@@ -73,7 +73,7 @@ final class RetentionRule {
         return past.stream().filter(Run::isGood).toList();
     }
 
-    /** A lost snapshot counts for nothing. It can come back, so it is kept as long as a successful one. */
+    /** A snapshot that is lost or in doubt counts for nothing. It may be usable, so it is kept as long as a good one. */
     private List<Change> good() {
         int most = Math.max(retention.maxCount() == null ? Integer.MAX_VALUE : retention.maxCount(), least());
         List<Change> deletions = new ArrayList<>();
@@ -85,7 +85,7 @@ final class RetentionRule {
                     && maxAge.filter(age -> !now.isBefore(run.due().plus(age))).isPresent()) {
                 add(deletions, run, "older than spec.retention.maxAge");
             }
-            if (run.isGood()) {
+            if (run.isGood() && !view.trust(run).isInDoubt()) {
                 newer++;
             }
         }
@@ -128,11 +128,12 @@ final class RetentionRule {
     }
 
     /**
-     * Whether a snapshot is kept because a Restore reads it, or because it is in another repository than the current
-     * one.
+     * Whether a snapshot is kept because a Restore reads it, because it is in another repository than the current one, or
+     * because the newer ones are in doubt: an old snapshot can have the last whole copy of an index.
      */
     private static boolean isKept(ScheduleView view, Run run) {
         return (run.isStored() && !run.repository().equals(view.repositoryName()))
+                || (run.outcome() != Run.Result.FAILED && view.doubt().isPresent())
                 || view.inUse().contains(run.name())
                 || run.nameInRepository().filter(view.inUse()::contains).isPresent();
     }

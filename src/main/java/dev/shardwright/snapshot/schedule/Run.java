@@ -14,6 +14,7 @@ import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -194,6 +195,13 @@ record Run(Snapshot snapshot, Instant due) {
                 .build());
         snapshot.setSpec(
                 withoutDrillIndices(spec(template.spec()), schedule.getSpec().drill()));
+        if (!snapshot.getSpec().indices().equals(template.spec().indices())) {
+            snapshot.getMetadata()
+                    .getAnnotations()
+                    .put(
+                            SnapshotMetadata.SELECTION,
+                            SnapshotMetadata.selection(template.spec().indices()));
+        }
         return snapshot;
     }
 

@@ -31,6 +31,9 @@ record RunRule(RecordedTimes times, Optional<Change> change) {
         }
         return cron.flatMap(c -> times.due(c, now))
                 .map(due -> decide(view, times, due, now))
+                .or(() -> cron.flatMap(c -> RetryRule.of(view, times, c, now))
+                        .filter(retry -> !retry.at().isAfter(now))
+                        .map(retry -> new RunRule(times, Optional.of(new Change.Create(retry.snapshot(view))))))
                 .orElse(new RunRule(times, Optional.empty()));
     }
 

@@ -62,6 +62,13 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         if (!view.mayDrill()) {
             notes.add("drills are skipped: " + TemporaryCluster.NOT_ALLOWED);
         }
+        if (retention.isPresent() && view.doubt().isPresent()) {
+            notes.add("retention deletes nothing while the snapshots are in doubt");
+        }
+        Optional<Instant> retry = runCron.flatMap(c -> RetryRule.of(view, run.times(), c, now))
+                .map(RetryRule::at)
+                .filter(now::isBefore);
+        retry.ifPresent(at -> notes.add("the failed run is repeated at " + at));
         if (deletion.isPresent() && !mayDelete) {
             notes.add("retention waits for the repository and deletes nothing until then");
         }
@@ -76,7 +83,13 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                 .status(nextRun, nextDrill, notes, failures);
         Optional<Instant> stalls = StalledRule.deadline(status.conditions()).filter(now::isBefore);
         Optional<Instant> again = Stream.concat(
-                        Stream.of(nextRun, nextDrill, drillEnds, stalls, retention.flatMap(RetentionRule::nextExpiry))
+                        Stream.of(
+                                        nextRun,
+                                        nextDrill,
+                                        retry,
+                                        drillEnds,
+                                        stalls,
+                                        retention.flatMap(RetentionRule::nextExpiry))
                                 .flatMap(Optional::stream),
                         delayed.stream().map(Failure::until))
                 .min(Comparator.naturalOrder());

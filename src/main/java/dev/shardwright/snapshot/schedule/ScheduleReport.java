@@ -8,8 +8,9 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
+import dev.shardwright.trust.RepositoryReadiness;
+import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,11 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         Optional<ScheduledRun> failure = newer(
                 view.runs().stream().filter(Run::isBad).findFirst().map(ScheduleReport::entry),
                 before.map(SnapshotScheduleStatus::lastFailure));
+        Optional<ScheduledRun> proof =
+                newer(ended(DrillRun::isVerified), before.map(SnapshotScheduleStatus::lastProof));
+        int inDoubt = (int) view.runs().stream()
+                .filter(run -> run.isGood() && view.trust(run).isInDoubt())
+                .count();
         return new SnapshotScheduleStatus(
                 view.schedule().getMetadata().getGeneration(),
                 runs.followed().orElse(null),
@@ -54,19 +60,38 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 success.orElse(null),
                 failure.orElse(null),
                 runs.skipped().orElse(null),
-                newer(ended(DrillRun::isVerified), before.map(SnapshotScheduleStatus::lastProof))
+                proof.orElse(null),
+                failedDrill(before.map(SnapshotScheduleStatus::lastFailedDrill), proof)
                         .orElse(null),
-                newer(ended(drill -> !drill.isVerified()), drills.skipped()).orElse(null),
+                drills.skipped().orElse(null),
                 text(drills.last()),
                 before.map(SnapshotScheduleStatus::clearedDrill).orElse(null),
                 text(nextRun),
                 text(nextDrill),
                 (int) view.runs().stream().filter(Run::isGood).count(),
+                inDoubt == 0 ? null : inDoubt,
                 conditions(ready(nextRun, notes, failures), isProtected(success, failure)));
+    }
+
+    /** A skipped drill never hides a failure that no later drill has answered. */
+    private Optional<ScheduledRun> failedDrill(Optional<ScheduledRun> known, Optional<ScheduledRun> proof) {
+        Optional<ScheduledRun> failed = newer(
+                ended(drill -> !drill.isVerified() && !drill.lackedRoom()),
+                known.filter(drill -> !String.valueOf(drill.message()).startsWith(RecordedTimes.SKIPPED)));
+        return failed.isPresent() && newer(failed, proof).equals(failed)
+                ? failed
+                : newer(failed, newer(drills.skipped(), known));
     }
 
     private List<Condition> conditions(State ready, State isProtected) {
         List<Condition> results = List.of(condition(READY, ready), condition(PROTECTED, isProtected));
+        if (view.repository()
+                .map(TrustRule::ofNext)
+                .filter(TrustRule::isInDoubt)
+                .isPresent()) {
+            StalledRule.Wait wait = new StalledRule.Wait(isProtected.reason(), isProtected.message(), Urgency.AtOnce);
+            return StalledRule.with(view.schedule(), now, results, List.of(wait));
+        }
         if (ready.reason() == SnapshotReason.RepositoryNotReady && view.isRepositoryBusy()) {
             StalledRule.Wait wait = new StalledRule.Wait(ready.reason(), ready.message(), Urgency.Never);
             return StalledRule.with(view.schedule(), now, results, List.of(wait));
@@ -149,11 +174,23 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         if (notDurable.isPresent()) {
             return notDurable;
         }
+        Optional<String> doubt = view.doubt();
+        if (doubt.isPresent()) {
+            boolean isMoved = view.repository()
+                    .map(TrustRule::ofNext)
+                    .filter(TrustRule::isGood)
+                    .isPresent();
+            return Optional.of(new State(
+                    "False",
+                    SnapshotReason.SnapshotsInDoubt,
+                    (isMoved ? "no action needed: the next run takes a good snapshot. Until then, " : "")
+                            + doubt.get()));
+        }
         if (repository.isPresent() && notReady.isEmpty()) {
             return Optional.empty();
         }
-        if (newest.isPresent()
-                && repository.filter(RepositoryReadiness::mayHaveLostSnapshots).isPresent()) {
+        if (newest.filter(run -> view.trust(run).level() == TrustRule.Level.Unusable)
+                .isPresent()) {
             return Optional.of(new State("False", SnapshotReason.RepositoryNotReady, notReady.orElseThrow()));
         }
         // While the nodes restart or are hibernated, the repository has another reason, and its storage is no better.

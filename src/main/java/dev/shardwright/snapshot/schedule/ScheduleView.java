@@ -4,11 +4,15 @@ import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.Urgencies;
+import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -84,6 +88,19 @@ record ScheduleView(
         return runs.stream().filter(Run::isGood).findFirst();
     }
 
+    TrustRule trust(Run run) {
+        return TrustRule.of(run.snapshot(), named(run.repository(), all.repositories()));
+    }
+
+    /** Why the newest successful snapshot, or the next one, is in doubt; empty if neither is. */
+    Optional<String> doubt() {
+        return repository()
+                .map(TrustRule::ofNext)
+                .filter(TrustRule::isInDoubt)
+                .or(() -> newestGood().map(this::trust).filter(TrustRule::isInDoubt))
+                .map(TrustRule::why);
+    }
+
     /** The name of the SnapshotRepository for the runs. */
     String repositoryName() {
         return schedule.getSpec().template().spec().repositoryRef().name();
@@ -133,12 +150,14 @@ record ScheduleView(
 
     /** The names that a Restore reads. A Restore that is being deleted may still read them. */
     private static Stream<String> reads(Restore restore) {
-        return restore.hasFinished()
+        // The IndexLifecycle deletes its proof when it has used it.
+        return restore.hasFinished() && (!TestCopies.isProof(restore) || Origin.hasNoOwner(restore))
                 ? Stream.empty()
                 : Stream.of(
                                 Optional.ofNullable(restore.getSpec().snapshotRef())
                                         .map(ref -> ref.name()),
-                                Optional.ofNullable(restore.getSpec().snapshot()))
+                                Optional.ofNullable(restore.getSpec().snapshot()),
+                                Optional.ofNullable(restore.getStatus()).map(RestoreStatus::snapshot))
                         .flatMap(Optional::stream);
     }
 

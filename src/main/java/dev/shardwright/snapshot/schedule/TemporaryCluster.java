@@ -12,7 +12,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.pods.PodTemplateResources;
-import dev.shardwright.snapshot.repository.RepositoryReadiness;
+import dev.shardwright.trust.RepositoryReadiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.time.Duration;

@@ -91,7 +91,14 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
                     .orElse(null);
         }
         return new S3Location(
-                s3.bucket(), region, s3.endpoint(), s3.basePath(), s3.pathStyleAccess(), client, credentials);
+                s3.bucket(),
+                region,
+                s3.endpoint(),
+                s3.basePath(),
+                s3.pathStyleAccess(),
+                client,
+                credentials,
+                s3.caSecretName());
     }
 
     private static GcsLocation gcs(GcsLocation gcs, String client) {

@@ -42,6 +42,9 @@ final class StopRule {
                             : new Step.Wait(
                                     "a second copy of the shards of " + ShortList.of(onlyCopies) + " on " + pod));
         }
+        if (!back && waitForSnapshot(facts).isPresent()) {
+            return waitForSnapshot(facts);
+        }
         List<String> voters = facts.view().votingConfigNodeIds();
         long left = facts.view().nodes().stream()
                 .filter(member -> !member.name().equals(pod) && voters.contains(member.id()))
@@ -54,9 +57,20 @@ final class StopRule {
 
     /** Checks the stop of all nodes at once. */
     static Optional<Step> checkAll(TakeoverState state) {
-        return absent(state, node -> false).or(() -> state.facts()
-                .filter(facts -> facts.health() == ClusterHealth.Status.RED)
-                .map(facts -> waitForHealth(facts, ClusterHealth.Status.YELLOW)));
+        return absent(state, node -> false)
+                .or(() -> state.facts()
+                        .filter(facts -> facts.health() == ClusterHealth.Status.RED)
+                        .map(facts -> waitForHealth(facts, ClusterHealth.Status.YELLOW)))
+                .or(() -> state.facts().filter(facts -> state.to() != Side.OLD).flatMap(StopRule::waitForSnapshot));
+    }
+
+    private static Optional<Step> waitForSnapshot(ClusterFacts facts) {
+        return facts.view().snapshots().stream()
+                .findFirst()
+                .map(
+                        running -> new Step.Wait(
+                                "the end of " + running.describe(),
+                                "it would fail if a node stopped. Suspend the backups during the takeover, or delete this snapshot"));
     }
 
     /** A node that has not joined can go back whatever the health is. */

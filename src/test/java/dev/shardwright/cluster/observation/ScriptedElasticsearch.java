@@ -113,7 +113,8 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                 nodes,
                 List.of("id-m-0"),
                 exclusions,
-                writeBlocks);
+                writeBlocks,
+                List.of());
     }
 
     @Override

@@ -52,7 +52,7 @@ class RepositoryKeysTest {
 
     @Test
     void credentialsBecomeKeystoreEntries() {
-        assertThat(RepositoryKeys.secretName(azure)).contains("keys");
+        assertThat(RepositoryKeys.secretNames(azure)).contains("keys");
         assertThat(keystore(Optional.of(secret(ACCOUNT)), Map.of()))
                 .isEqualTo(encoded("azure.client.backups.", ACCOUNT));
     }

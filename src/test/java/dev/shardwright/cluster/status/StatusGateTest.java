@@ -85,6 +85,7 @@ class StatusGateTest {
                 List.of(new AutoscalingStatus("data", replicas, "1Gi", reason, null, null, null, null, null)),
                 List.of(),
                 List.of(),
+                null,
                 null);
     }
 
@@ -161,6 +162,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 List.of(condition),
+                null,
                 null);
     }
 

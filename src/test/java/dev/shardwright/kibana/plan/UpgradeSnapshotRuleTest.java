@@ -44,7 +44,7 @@ class UpgradeSnapshotRuleTest {
     private static UpgradeSnapshotRule decide(String snapshot, SnapshotRepository... repositories) {
         Optional<Snapshot> taken = Optional.ofNullable(snapshot)
                 .map(succeeded -> Serialization.unmarshal(
-                        "metadata: {name: s}\n"
+                        "metadata: {name: s}\nspec: {repositoryRef: {name: r}}\n"
                                 + (succeeded.isEmpty()
                                         ? ""
                                         : "status: {conditions: [{type: Succeeded, status: '" + succeeded

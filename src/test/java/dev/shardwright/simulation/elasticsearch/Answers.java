@@ -73,7 +73,8 @@ final class Answers {
                 cluster.votes().exclusions(),
                 cluster.routing().registrations().isReadOnly()
                         ? new WriteBlocks(List.of(), List.of("cluster.blocks.read_only"))
-                        : WriteBlocks.NONE);
+                        : WriteBlocks.NONE,
+                cluster.snapshots().at(clock.now()));
     }
 
     List<NodeVersion> versions() {

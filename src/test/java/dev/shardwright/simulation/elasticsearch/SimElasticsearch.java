@@ -24,6 +24,7 @@ public final class SimElasticsearch {
     private final Trace trace;
     private final Votes votes = new Votes();
     private final Routing routing;
+    private final RunningSnapshots snapshots = new RunningSnapshots();
     private final Set<EsNode> alive = new LinkedHashSet<>();
     private final Set<EsNode> members = new LinkedHashSet<>();
     private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
@@ -316,5 +317,9 @@ public final class SimElasticsearch {
 
     private static Set<String> ids(Collection<EsNode> nodes) {
         return nodes.stream().map(EsNode::id).collect(Collectors.toSet());
+    }
+
+    public RunningSnapshots snapshots() {
+        return snapshots;
     }
 }

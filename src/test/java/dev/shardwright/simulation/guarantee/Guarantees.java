@@ -39,6 +39,7 @@ public final class Guarantees implements OperatorWrites {
                 new RelocationsFinish(),
                 new RestartAnnounced(),
                 new ShutdownPrepared(),
+                new SnapshotsFinish(),
                 new MastersLast(),
                 new ColderTiersFirst(),
                 new RestartHasReason(),

@@ -8,9 +8,11 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.fakes.FakeConfigMaps;
 import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeRepositoryStatuses;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.simulation.VirtualClock;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.repository.SimulatedRepository;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.verification.Counts;
@@ -120,5 +122,10 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     public Optional<Counts> counts(Snapshot snapshot) {
         return Optional.ofNullable((ConfigMap) kubernetes.objects.get("nightly-counts"))
                 .flatMap(CountsFile::read);
+    }
+
+    @Override
+    public RepositoryStatuses repositoryStatuses() {
+        return new FakeRepositoryStatuses(repository.stream().toList());
     }
 }

@@ -118,4 +118,23 @@ class DiagnosisTest {
     private static ErrorResponse refusal(NodeError... nodes) {
         return new ErrorResponse(500, "repository_verification_exception", "[r] [[..", List.of(), List.of(nodes));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "The provided 'x-amz-content-sha256' header does not match what was computed. | StorageIncompatible | disable_chunked_encoding",
+                "A header you provided implies functionality that is not implemented | StorageIncompatible | s3_conditional_writes",
+                "Bucket quota exceeded (Service: S3, Status Code: 400) | StorageFull | raise the quota"
+            })
+    void limitsOfTheStorageServiceGetTheirAdvice(String error, SnapshotReason reason, String advice) {
+        Diagnosis diagnosis = Diagnosis.of(new ErrorResponse(
+                500,
+                "repository_verification_exception",
+                "[backups] path is not accessible",
+                List.of("s3_exception: " + error),
+                List.of()));
+        assertThat(diagnosis.reason()).isEqualTo(reason);
+        assertThat(diagnosis.message()).contains(error, advice);
+    }
 }

@@ -12,6 +12,7 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.trust.RepositoryReadiness;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;

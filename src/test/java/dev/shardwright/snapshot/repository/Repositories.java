@@ -58,7 +58,7 @@ record Repositories(
     }
 
     static S3Location bucket(String endpoint, String path, String client, S3Credentials credentials) {
-        return new S3Location("backups", "eu-west-1", endpoint, path, true, client, credentials);
+        return new S3Location("backups", "eu-west-1", endpoint, path, true, client, credentials, null);
     }
 
     /** A repository that uses an existing registration on an external cluster. */

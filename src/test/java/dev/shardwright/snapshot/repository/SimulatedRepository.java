@@ -156,4 +156,9 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     private Stream<SnapshotRepository> all() {
         return Stream.concat(others.stream(), Stream.of(resource));
     }
+
+    @Override
+    public Optional<Secret> authority(SnapshotRepository repository) {
+        return Optional.empty();
+    }
 }

@@ -597,7 +597,11 @@ class RestoreWorkflowTest {
 
     @Test
     void withoutVerificationTheResultIsNotVerified() {
-        assertEnded(lackingADocument("verification: None"), "True", "NotVerified", "restored. The documents were not");
+        assertEnded(
+                lackingADocument("verification: None"),
+                "True",
+                "NotVerified",
+                "restored 2 indices. The documents were not");
     }
 
     @ParameterizedTest

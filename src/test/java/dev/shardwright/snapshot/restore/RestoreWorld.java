@@ -16,9 +16,11 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.fakes.FakeConfigMaps;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeRepositoryStatuses;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.verification.Counts;
@@ -259,5 +261,10 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     @Override
     public Optional<RestoreRecord> record(Restore restore) {
         return RestoreRecord.of(restore.getStatus());
+    }
+
+    @Override
+    public RepositoryStatuses repositoryStatuses() {
+        return new FakeRepositoryStatuses(repository.stream().toList());
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
@@ -30,6 +32,7 @@ class DrillIndicesTest {
             new DrillIndices(ScheduleClusters.cluster(api()), "backups", "nightly-1-abc", "drill-");
     private final List<IndexDetails> indices = new ArrayList<>();
     private final List<ShardRecovery> recoveries = new ArrayList<>();
+    private final List<IndexShards> routing = new ArrayList<>();
     private final List<DataStreamInfo> streams = new ArrayList<>();
     private final List<String> deleted = new ArrayList<>();
     private Optional<SnapshotInfo> snapshot = Optional.of(info(List.of("logs", ".ds-web-000001"), List.of("web")));
@@ -39,6 +42,20 @@ class DrillIndicesTest {
     void addOtherIndices() {
         index("logs", null, null);
         index("orders", "nightly-1-abc", "orders");
+    }
+
+    @Test
+    void indexThatCouldNotBeRestoredIsFound() {
+        index("drill-logs", "nightly-1-abc", "logs");
+        routing.add(new IndexShards(
+                "drill-logs",
+                List.of(new IndexShards.Copy(
+                        0,
+                        true,
+                        ShardCopy.State.UNASSIGNED,
+                        Optional.empty(),
+                        recoveries.removeFirst().source()))));
+        assertThat(left().indices()).containsExactly("drill-logs");
     }
 
     @Test
@@ -110,7 +127,7 @@ class DrillIndicesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"listIndices", "dataStreams", "recoveries", "snapshot"})
+    @ValueSource(strings = {"listIndices", "dataStreams", "shardStates", "recoveries", "snapshot"})
     void withoutACompleteAnswerNothingIsDeleted(String request) {
         index("drill-logs", "nightly-1-abc", "logs");
         silent = request;
@@ -225,6 +242,7 @@ class DrillIndicesTest {
                 accepted(recoveries.stream()
                         .filter(r -> ((List<?>) arguments[0]).contains(r.index()))
                         .toList());
+            case "shardStates" -> accepted(routing);
             case "snapshot" -> accepted(snapshot);
             case "deleteIndex" -> deleted("index " + arguments[0]);
             case "deleteDataStream" -> deleted("stream " + arguments[0]);

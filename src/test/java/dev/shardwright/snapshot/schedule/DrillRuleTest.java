@@ -35,7 +35,7 @@ class DrillRuleTest {
         Scene scene = new Scene(spec);
         scene.good("2026-11-21T02:00:00Z");
         scene.good("2026-11-22T02:00:00Z");
-        scene.failed("2026-11-22T03:00:00Z");
+        scene.ended("2026-11-22T03:00:00Z", "False", "Cancelled"); // not repeated
         scene.schedule.getMetadata().setCreationTimestamp("2026-11-21T06:00:00Z");
         assertThat(scene.settled("2026-11-22T04:00:00Z").change()).isEmpty();
         return scene;

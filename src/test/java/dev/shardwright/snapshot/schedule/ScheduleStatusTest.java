@@ -236,4 +236,18 @@ class ScheduleStatusTest {
         Snapshot snapshot = Run.create(scene.schedule, Scene.at("2026-11-22T02:00:00Z"));
         assertThat(String.join(",", snapshot.getSpec().indices())).isEqualTo(expected);
     }
+
+    @Test
+    void skippedDrillDoesNotHideAFailedOne() {
+        Scene drilled = new Scene(Scene.SCRATCH);
+        Scene.end(drilled.drill("2026-11-21T05:00:00Z", "s"), "False", "RestoreFailed");
+        drilled.settled("2026-11-21T06:00:00Z");
+        drilled.restores.clear();
+        Scene.end(drilled.drill("2026-11-22T05:00:00Z", "s"), null, "2026-11-22T05:00:01Z", "False", "DiskTooSmall");
+
+        SnapshotScheduleStatus status = drilled.settled("2026-11-22T06:00:00Z").status();
+
+        assertThat(status.lastFailedDrill().message()).contains("RestoreFailed");
+        assertThat(status.lastSkippedDrill().message()).isEqualTo("skipped: says DiskTooSmall");
+    }
 }

@@ -10,6 +10,7 @@ import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -56,6 +57,7 @@ public final class EvictionRule {
                 && health.get().numberOfNodes() >= expected
                 && s.nodes().stream().noneMatch(EvictionRule::losesItsPod)
                 && DeletedVolumes.inUse(s.seen()).isEmpty()
+                && !SnapshotRules.holdsEvictions(s)
                 && plans.stream().noneMatch(EvictionRule::isAboutToStop));
     }
 

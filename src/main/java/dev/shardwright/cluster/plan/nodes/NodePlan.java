@@ -68,8 +68,8 @@ public record NodePlan(
 
     /** Whether it is the turn of this node to stop. It waits at most for the registration of its shutdown. */
     public boolean isAboutToStop() {
-        return (intent() == NodePlanStatus.Intent.Restart && passed(NodeRule.VotingConfigurationChanging))
-                || (intent() == NodePlanStatus.Intent.Remove && passed(NodeRule.StillInVotingConfiguration));
+        return (intent() == NodePlanStatus.Intent.Restart || intent() == NodePlanStatus.Intent.Remove)
+                && passed(NodeRule.SnapshotRunning);
     }
 
     /** The plan in the form that is written to the status. */

@@ -14,6 +14,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.RestartRules;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TakeoverRules;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.elasticsearch.ElasticVersion;
@@ -107,6 +108,7 @@ public final class PoolSizes {
     public static boolean isHibernating(PlanContext s) {
         return s.cluster().getSpec().hibernate()
                 && s.bootstrap().isOver()
+                && SnapshotRules.hibernation(s).isEmpty()
                 && s.problems().stream().noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost);
     }
 

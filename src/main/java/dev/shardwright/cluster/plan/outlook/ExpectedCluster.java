@@ -108,7 +108,8 @@ final class ExpectedCluster {
                 health(),
                 Optional.of(shards.details()),
                 facts.writeBlocks(),
-                facts.explanation());
+                facts.explanation(),
+                List.of());
         return new PlanContext(
                 first.cluster(),
                 first.seen().with(new ElasticsearchFacts(Optional.of(expected), Optional.empty())),

@@ -57,8 +57,6 @@ public enum NodeRule {
     OtherMasterChanging(Set.of(Remove), VoteRules::otherMasterChanging),
     /** From here on the node is excluded from voting: it must be out of the voting configuration. */
     StillInVotingConfiguration(Set.of(Remove), VoteRules::stillInVotingConfiguration),
-    /** From here on the removal is registered, if the version has the node shutdown API. The pod then becomes unready. */
-    RemovalNotRegistered(Set.of(Remove), ShutdownRules::removalNotRegistered),
 
     /** Master nodes are restarted after all other nodes, and the elected master last. */
     OtherNodesOutdated(Set.of(Restart), RestartRules::otherNodesOutdated),
@@ -86,6 +84,11 @@ public enum NodeRule {
     DataWouldBeLost(Set.of(Restart), DeletedVolumes::dataWouldBeLost),
     /** The voting configuration must not be changing. */
     VotingConfigurationChanging(Set.of(Restart), VoteRules::votingConfigurationChanging),
+
+    /** No running snapshot or restore may need the node. A repair does not wait for this. */
+    SnapshotRunning(Set.of(Restart, Remove), SnapshotRules::snapshotRunning),
+    /** From here on the removal is registered, if the version has the node shutdown API. The pod then becomes unready. */
+    RemovalNotRegistered(Set.of(Remove), ShutdownRules::removalNotRegistered),
     /**
      * From here on the restart is registered, if the version has the node shutdown API. Elasticsearch then delays the
      * allocation of the node's shards.

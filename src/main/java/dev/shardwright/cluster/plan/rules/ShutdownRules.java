@@ -44,7 +44,8 @@ final class ShutdownRules {
         if (unfinished.isPresent() && !node.idle() && canBeRegistered(node, s)) {
             return Optional.of("waits for Elasticsearch to report its shutdown as complete (registered at "
                     + unfinished.get().since().truncatedTo(ChronoUnit.SECONDS)
-                    + "): machine learning needs up to ten minutes to move its jobs. See GET /_nodes/shutdown."
+                    + "): machine learning needs up to ten minutes to move its jobs, and newer versions also wait for"
+                    + " snapshots. See GET /_nodes/shutdown."
                     + " To stop the node anyway, set update.ignoreRules: [ShutdownInProgress]");
         }
         return node.is(Remove) ? RemovalRules.higherOrdinalStillRuns(node, s, chosen) : Optional.empty();

@@ -113,6 +113,7 @@ class PoolSizesTest {
                 s.autoscaling(),
                 s.certificates(),
                 s.conditions(),
+                null,
                 null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);

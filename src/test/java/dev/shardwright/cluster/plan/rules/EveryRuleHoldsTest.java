@@ -183,6 +183,12 @@ class EveryRuleHoldsTest {
                                 .marked("es-old-0", "")
                                 .answers(a -> a.excluded("es-old-0")),
                         "es-master-2"));
+        cases.put(
+                NodeRule.SnapshotRunning,
+                new Case(
+                        restart().answers(a -> a.shards("logs/0: es-data-2 es-data-1")
+                                .snapshotOn("es-data-2")),
+                        "es-data-2"));
         cases.put(NodeRule.RestartNotRegistered, new Case(restart().answers(Answer::shutdowns), "es-data-2"));
         cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
         Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownRegistrations.RESTART, Fixtures.NOW, false);

@@ -1,8 +1,7 @@
-package dev.shardwright.snapshot.repository;
+package dev.shardwright.trust;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
@@ -20,11 +19,13 @@ public final class RepositoryReadiness {
             SnapshotReason.FolderNotWritable,
             SnapshotReason.NotShared);
 
+    private static final String READY = "Ready";
+
     private RepositoryReadiness() {}
 
     /** Whether snapshots can be taken, restored and deleted. They can also on storage that does not last. */
     public static boolean isVerified(SnapshotRepository repository) {
-        return Conditions.isTrue(repository, RepositoryReport.READY) || isNotDurable(repository);
+        return Conditions.isTrue(repository, READY) || isNotDurable(repository);
     }
 
     public static boolean isNotDurable(SnapshotRepository repository) {
@@ -39,8 +40,7 @@ public final class RepositoryReadiness {
     }
 
     /** Whether Elasticsearch refuses a read because it has disabled the repository, or finds no bucket or directory. */
-    public static boolean showsLostStorage(ErrorResponse refusal) {
-        SnapshotReason reason = Diagnosis.of(refusal).reason();
+    public static boolean showsLostStorage(SnapshotReason reason) {
         return reason != SnapshotReason.NotVerified && OF_LOST_STORAGE.contains(reason);
     }
 
@@ -52,7 +52,7 @@ public final class RepositoryReadiness {
     /** Why nothing may rely on its snapshots; empty if it is ready. */
     public static Optional<String> whyNotReady(SnapshotRepository repository) {
         Optional<Condition> ready = ready(repository);
-        return Conditions.isTrue(repository, RepositoryReport.READY)
+        return Conditions.isTrue(repository, READY)
                 ? Optional.empty()
                 : Optional.of("SnapshotRepository " + repository.getMetadata().getName() + " is not ready: "
                         + ready.map(c -> c.getReason() + ": " + c.getMessage())
@@ -60,6 +60,6 @@ public final class RepositoryReadiness {
     }
 
     private static Optional<Condition> ready(SnapshotRepository repository) {
-        return Conditions.find(repository, RepositoryReport.READY);
+        return Conditions.find(repository, READY);
     }
 }

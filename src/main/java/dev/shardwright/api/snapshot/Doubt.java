@@ -1,0 +1,64 @@
+package dev.shardwright.api.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/** The evidence that a storage location has lost data, and what was read from it since. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
+public record Doubt(
+        @JsonPropertyDescription("When data last could not be read (RFC 3339).")
+        String foundAt,
+
+        @JsonPropertyDescription("Kind and name of the resource that found this.")
+        String foundBy,
+
+        @JsonPropertyDescription("The snapshot that could not be read then.")
+        String snapshot,
+
+        @JsonPropertyDescription("The error.") String cause,
+
+        @JsonPropertyDescription(
+                "When the newest snapshot with an error began (RFC 3339). Reading an older one proves nothing.")
+        String takenAt,
+
+        @JsonPropertyDescription("The indices that must be restored before snapshots are trusted again.")
+        List<String> indices,
+
+        @JsonPropertyDescription(
+                "true: the indices are not known, or more than 500. A whole snapshot must be restored.")
+        Boolean allIndices,
+
+        @JsonPropertyDescription(
+                "Identifies spec.indices of the snapshots with an error. Absent if it is not known, or differs.")
+        String selection,
+
+        @JsonPropertyDescription("The newest snapshot from which such indices were restored. Older ones stay in doubt.")
+        String readSnapshot,
+
+        @JsonPropertyDescription("When that snapshot began (RFC 3339).")
+        String readSnapshotAt,
+
+        @JsonPropertyDescription("Digest of the storage location.")
+        String location,
+
+        @JsonPropertyDescription("UUID in the storage location, if it is known.")
+        String uuid) {
+
+    public Doubt {
+        indices = Copies.of(indices);
+        allIndices = Boolean.TRUE.equals(allIndices);
+    }
+
+    /** Whether data that could not be read was not read since. All snapshots are in doubt then, also new ones. */
+    public boolean awaitsReading() {
+        return allIndices || !indices.isEmpty();
+    }
+
+    public DoubtBuilder toBuilder() {
+        return DoubtBuilder.builder(this);
+    }
+}

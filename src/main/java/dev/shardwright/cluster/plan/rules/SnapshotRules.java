@@ -1,0 +1,150 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.api.OverridableRule;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.context.RestartReason;
+import dev.shardwright.cluster.resources.PoolStatefulSet;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the nodes running that a snapshot or restore needs. A shard whose node stops is missing in the snapshot. */
+public final class SnapshotRules {
+    /** Snapshots and restores without a pause hold nothing after this time. */
+    private static final Duration LONGEST = Duration.ofHours(12);
+
+    /** A cluster without changes is read once a minute, and a snapshot may have started since. */
+    private static final Duration RECENT = Duration.ofSeconds(5);
+
+    private SnapshotRules() {}
+
+    /**
+     * What the plan says about snapshots, besides the rule of each node.
+     *
+     * @param since since when they run without a pause; empty if none runs
+     * @param hibernation why a requested hibernation does not begin yet
+     * @param again when the result can change although the facts mean the same
+     */
+    public record Hold(Optional<Instant> since, Optional<String> hibernation, Optional<Instant> again) {}
+
+    public static Hold hold(PlanContext s) {
+        Optional<String> hibernation = hibernation(s);
+        return new Hold(
+                since(s),
+                hibernation,
+                hibernation
+                        .map(why -> s.now().plusSeconds(2))
+                        .or(() -> awaited(s).findAny().map(any -> s.now().plusSeconds(60))));
+    }
+
+    static Optional<String> snapshotRunning(NodeView node, PlanContext s, PlannedChanges chosen) {
+        return awaited(s)
+                .filter(activity -> needs(activity, node, s))
+                .findFirst()
+                .filter(activity -> !isRepair(node, s) && !RemovalRules.stops(node, s))
+                .map(activity -> describe(activity, s));
+    }
+
+    /** A budget cannot tell the nodes apart. */
+    public static boolean holdsEvictions(PlanContext s) {
+        return awaited(s).findAny().isPresent();
+    }
+
+    /** Why the nodes keep running although spec.hibernate is true. A cluster that does not answer is stopped. */
+    public static Optional<String> hibernation(PlanContext s) {
+        ElasticsearchFacts facts = s.seen().elasticsearch();
+        if (!s.cluster().getSpec().hibernate()
+                || !s.bootstrap().isOver()
+                || isIgnored(s)
+                || facts.pollFailure().isPresent()
+                || s.seen().statefulSets().stream()
+                        .anyMatch(set -> PoolStatefulSet.hibernatedReplicas(set).isPresent())
+                || s.nodes().stream().noneMatch(node -> node.condition().state() == NodeCondition.State.Member)) {
+            return Optional.empty();
+        }
+        Duration took = facts.known()
+                .flatMap(Known::details)
+                .map(ElasticsearchFacts.Details::took)
+                .orElse(Duration.ZERO);
+        boolean isRecent =
+                facts.fresh(s.now(), RECENT.plus(took.multipliedBy(3))).isPresent();
+        return awaited(s)
+                .findFirst()
+                .map(activity -> "SnapshotRunning: the hibernation " + describe(activity, s))
+                .or(() -> isRecent
+                        ? Optional.empty()
+                        : Optional.of("spec.hibernate is true: the operator checks whether a snapshot runs"));
+    }
+
+    /** The elected master writes the result. With fewer than three master nodes, the stop of any of them can end its term. */
+    private static boolean needs(SnapshotActivity activity, NodeView node, PlanContext s) {
+        boolean mayCopy = !s.shards().on(node.name()).isEmpty()
+                && node.member().filter(member -> activity.needs(member.id())).isPresent();
+        return mayCopy
+                || s.isElectedMaster(node)
+                || (node.member()
+                                .filter(member -> s.voters().contains(member.id()))
+                                .isPresent()
+                        && s.voters().size() < 3);
+    }
+
+    private static boolean isRepair(NodeView node, PlanContext s) {
+        boolean serves = node.condition().state() == NodeCondition.State.Member || node.isRegistered();
+        return !serves
+                || node.restart().equals(Optional.of(RestartReason.VolumeResize))
+                || DamageRule.isRepairedByRestart(node, s)
+                || s.facts()
+                        .filter(known -> known.health().status() == ClusterHealth.Status.RED)
+                        .isPresent();
+    }
+
+    private static Stream<SnapshotActivity> awaited(PlanContext s) {
+        boolean waits = !isIgnored(s)
+                && since(s).filter(since -> s.now().isBefore(since.plus(LONGEST)))
+                        .isPresent();
+        return waits
+                ? s.seen().elasticsearch().known().stream().flatMap(known -> known.snapshots().stream())
+                : Stream.empty();
+    }
+
+    /** The status has this time, so a restart of the operator does not begin the wait again. */
+    private static Optional<Instant> since(PlanContext s) {
+        Optional<Instant> recorded = Optional.ofNullable(s.cluster().getStatus())
+                .flatMap(status -> Timestamps.parse(status.snapshotsRunningSince()));
+        Optional<Known> known = s.seen().elasticsearch().known();
+        if (s.seen().pods().isEmpty()
+                || known.filter(facts -> facts.snapshots().isEmpty()).isPresent()) {
+            return Optional.empty();
+        }
+        return recorded.or(() ->
+                s.seen().elasticsearch().fresh(s.now(), BootstrapView.FRESH).map(facts -> s.now()));
+    }
+
+    private static boolean isIgnored(PlanContext s) {
+        return s.cluster().getSpec().update().ignoreRules().contains(OverridableRule.SnapshotRunning);
+    }
+
+    private static String describe(SnapshotActivity activity, PlanContext s) {
+        String estimate = activity.start()
+                .filter(start -> activity.done() > 0 && start.isBefore(s.now()))
+                .map(start -> Duration.between(start, s.now())
+                        .multipliedBy(activity.shards() - activity.done())
+                        .dividedBy(activity.done()))
+                .map(left -> ", about " + (left.toMinutes() + 1) + " min left")
+                .orElse("");
+        return "waits for " + activity.describe() + " (" + activity.done() + " of " + activity.shards()
+                + " shards are copied" + estimate + "), at most until "
+                + Timestamps.text(since(s).orElseThrow().plus(LONGEST))
+                + ". To continue now, and let it fail, set update.ignoreRules: [SnapshotRunning]";
+    }
+}

@@ -1,0 +1,84 @@
+package dev.shardwright.snapshot.backup;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.repository.Diagnosis;
+import dev.shardwright.snapshot.repository.Evidence;
+import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.WorkflowRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the cause of a failed snapshot, and passes it on to the repository. */
+record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferences references, TargetCluster cluster) {
+
+    /** Elasticsearch forgets a snapshot whose result it cannot write, and only logs the cause. */
+    FailedException unfinished(String repository) {
+        evidence().ifPresent(evidence -> evidence.requestCheck(run.resource()));
+        String unfinished = "Elasticsearch could not finish writing snapshot "
+                + run.resource().getStatus().snapshot();
+        return refusal(cluster.ask(
+                        api -> Reply.answer(api.verifyRepository(repository).asOptional())))
+                .or(() -> refusal(cluster.ask(
+                        api -> Reply.answer(api.snapshotUuids(repository).asOptional()))))
+                .map(why -> new FailedException(
+                        SnapshotReason.Failed, Diagnosis.of(why).message() + ". " + unfinished))
+                .orElseGet(() -> new FailedException(
+                        SnapshotReason.SnapshotMissing,
+                        unfinished + ", and does not list it any more. The storage was full or not"
+                                + " reachable, all master nodes were restarted, or another client has deleted it. The log of the"
+                                + " elected master has the cause"));
+    }
+
+    /** A snapshot reads what earlier ones have written about each shard, so it can find that files are missing. */
+    void ended(SnapshotInfo info) {
+        List<SnapshotInfo.FailedShard> damaged = info.failures().stream()
+                .filter(shard -> ReadErrors.namesDamage(shard.reason()))
+                .toList();
+        evidence().ifPresent(evidence -> {
+            if (damaged.isEmpty()) {
+                evidence.requestCheck(run.resource());
+            } else {
+                evidence.add(new DoubtRule.Damage(
+                        Names.withKind(run.resource()),
+                        run.now(),
+                        SnapshotMetadata.source(info, run.now()),
+                        damaged.stream().map(SnapshotInfo.FailedShard::index).collect(Collectors.toSet()),
+                        ErrorText.steady(damaged.getFirst().reason())));
+            }
+        });
+    }
+
+    /** The Snapshot waits and tries again, so only the first refusal starts a check. */
+    void refused(ErrorResponse why) {
+        boolean isKnown = Conditions.find(run.resource(), SnapshotReport.SUCCEEDED)
+                .filter(SnapshotReason.RepositoryUnreadable::isOf)
+                .isPresent();
+        if (why.type().startsWith("repository_") && !isKnown) {
+            evidence().ifPresent(evidence -> evidence.requestCheck(run.resource()));
+        }
+    }
+
+    private Optional<Evidence> evidence() {
+        return references
+                .repository(run.resource())
+                .map(used -> new Evidence(references.repositoryStatuses(), used, Optional.empty()));
+    }
+
+    private static <T> Optional<ErrorResponse> refusal(Optional<Outcome<T>> answer) {
+        return answer.orElse(null) instanceof Outcome.Refused<T>(var why) ? Optional.of(why) : Optional.empty();
+    }
+}

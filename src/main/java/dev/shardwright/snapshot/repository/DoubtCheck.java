@@ -1,0 +1,66 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.workflow.WorkflowRun;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The part of the check of a repository that is about its doubt. */
+record DoubtCheck(
+        WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
+        TargetCluster cluster,
+        DoubtRule.Storage storage) {
+
+    /** The file of a listed snapshot is missing. Deleting that snapshot would hide that files disappear. */
+    void unreadable(String snapshot, String cause) {
+        Optional<Doubt> before = DoubtRule.in(run.resource());
+        if (before.filter(Doubt::awaitsReading).isEmpty()) {
+            DoubtRule.Damage damage = new DoubtRule.Damage(
+                    Names.withKind(run.resource()),
+                    run.now(),
+                    new DoubtRule.Source(snapshot, Instant.EPOCH, Optional.empty()),
+                    Set.of(),
+                    cause);
+            run.write(run.resource().getStatus().toBuilder()
+                    .doubt(DoubtRule.after(before, damage, storage))
+                    .build());
+        }
+    }
+
+    /**
+     * The doubt after a successful check. It belongs to the storage, and not to the resource.
+     *
+     * @param read the snapshot that the check has read; empty if there is none
+     */
+    Optional<Doubt> afterCheck(Optional<String> read) {
+        SnapshotRepository repository = run.resource();
+        Predicate<Doubt> isAboutStorage = doubt -> storage.isSubjectOf(doubt, read.isEmpty());
+        boolean isKnownStorage = Registration.of(repository)
+                        .digest()
+                        .equals(repository.getStatus().registered())
+                && storage.uuid()
+                        .equals(Optional.ofNullable(repository.getStatus().uuid()));
+        return DoubtRule.in(repository)
+                .filter(isAboutStorage)
+                .or(() -> isKnownStorage || read.isEmpty()
+                        ? Optional.empty()
+                        : new DoubtMarks(cluster).find(isAboutStorage))
+                .map(doubt -> doubt.toBuilder()
+                        .uuid(storage.uuid().orElse(doubt.uuid()))
+                        .allIndices(doubt.allIndices() && !isRefuted(doubt, read))
+                        .build());
+    }
+
+    /** Only a check has missed a file, and that file is back, for example with its volume. */
+    private boolean isRefuted(Doubt doubt, Optional<String> read) {
+        return Names.withKind(run.resource()).equals(doubt.foundBy())
+                && read.filter(name -> name.equals(doubt.snapshot())).isPresent();
+    }
+}

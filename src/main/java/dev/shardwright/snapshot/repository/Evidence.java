@@ -1,0 +1,87 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.trust.DoubtRule;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes what a Snapshot or Restore has found into the status of each repository with that storage. This happens before
+ * the resource gets its own result, so that no result is known and not counted. Other namespaces are never changed.
+ *
+ * @param used the repository of the attempt
+ * @param origin the name of the repository that has taken the snapshot, if it is known
+ */
+public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Optional<String> origin) {
+
+    public void add(DoubtRule.Damage damage) {
+        for (SnapshotRepository repository : affected()) {
+            Doubt doubt = DoubtRule.after(DoubtRule.in(repository), damage, storage(repository));
+            write(repository, status -> status.doubt(doubt).checkRequestedBy(damage.by()));
+        }
+    }
+
+    /** @param reading is called only if there is a doubt */
+    public void add(Supplier<Optional<DoubtRule.Reading>> reading) {
+        for (SnapshotRepository repository : affected()) {
+            DoubtRule.in(repository)
+                    .filter(Doubt::awaitsReading)
+                    .flatMap(doubt -> reading.get().map(read -> DoubtRule.after(doubt, read)))
+                    .ifPresent(doubt -> write(repository, status -> status.doubt(doubt)));
+        }
+    }
+
+    /** The last check of the repository is no longer valid. */
+    public void requestCheck(HasMetadata failed) {
+        affected().forEach(repository -> write(repository, status -> status.checkRequestedBy(Names.withKind(failed))));
+    }
+
+    /** A copy of a bucket has the same UUID, and directories of different clusters can have the same path. */
+    private List<SnapshotRepository> affected() {
+        Optional<String> uuid = storage(used).uuid();
+        return statuses.list(used.getMetadata().getNamespace()).stream()
+                .filter(other -> Unreadable.in(other).isEmpty())
+                .filter(other -> name(other).equals(name(used))
+                        || origin.equals(Optional.of(name(other)))
+                        || (uuid.isPresent() && uuid.equals(storage(other).uuid())))
+                .filter(other -> Registration.of(other).hasPlaceOf(Registration.of(used)))
+                .toList();
+    }
+
+    private void write(SnapshotRepository repository, UnaryOperator<SnapshotRepositoryStatusBuilder> change) {
+        SnapshotRepositoryStatus before = repository.getStatus();
+        SnapshotRepositoryStatus after = change.apply(
+                        before == null ? SnapshotRepositoryStatusBuilder.builder() : before.toBuilder())
+                .build();
+        if (!after.equals(before)) {
+            statuses.write(repository, after);
+        }
+    }
+
+    private static DoubtRule.Storage storage(SnapshotRepository repository) {
+        return Registration.of(repository)
+                .storage(Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::uuid));
+    }
+
+    private static String name(SnapshotRepository repository) {
+        return repository.getMetadata().getName();
+    }
+
+    /** Whether a change of the status is new evidence, which the workflow of the repository must see. */
+    static boolean hasChanged(SnapshotRepository after, SnapshotRepository before) {
+        return !DoubtRule.in(after).equals(DoubtRule.in(before))
+                || (isCheckRequested(after) && !isCheckRequested(before));
+    }
+
+    static boolean isCheckRequested(SnapshotRepository repository) {
+        return repository.getStatus() != null && repository.getStatus().checkRequestedBy() != null;
+    }
+}

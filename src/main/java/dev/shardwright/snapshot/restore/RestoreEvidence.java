@@ -1,0 +1,119 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.Mismatch;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.repository.Evidence;
+import dev.shardwright.snapshot.repository.Registration;
+import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.workflow.WorkflowRun;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a restore shows about its snapshot. Drills, proofs and the Restores of users count alike. */
+record RestoreEvidence(
+        WorkflowRun<Restore, RestoreStatus> run,
+        RestoreReferences references,
+        TargetCluster cluster,
+        RestoreRecord record) {
+
+    /** Elasticsearch reads the metadata of each index before it starts. */
+    void refused(ErrorResponse why) {
+        // Another client may have deleted the whole snapshot since the check.
+        if (ReadErrors.namesDamage(ErrorText.of(why))
+                && !cluster.ask(api -> api.snapshot(
+                                record.place().repository(), record.place().snapshot()))
+                        .equals(new Outcome.Accepted<>(Optional.empty()))) {
+            unreadable(Set.copyOf(record.targets().values()), ErrorText.of(why));
+        }
+    }
+
+    /** @param indices their new names */
+    void unreadable(Set<String> indices, String cause) {
+        RestoreStatus status = run.resource().getStatus();
+        DoubtRule.Source source = new DoubtRule.Source(
+                record.place().snapshot(),
+                Timestamps.parse(status.snapshotTime()).orElse(run.now()),
+                Optional.ofNullable(status.snapshotSelection()));
+        evidence()
+                .ifPresent(evidence -> evidence.add(new DoubtRule.Damage(
+                        Names.withKind(run.resource()),
+                        run.now(),
+                        source,
+                        namesInSnapshot(indices::contains),
+                        ErrorText.steady(cause))));
+    }
+
+    /** Applications can have changed an index that has its own name, and another cluster can have newer documents. */
+    void compared(Comparison comparison) {
+        RestoreSpec spec = run.resource().getSpec();
+        Set<String> differing = Stream.concat(comparison.counts().stream(), comparison.samples().differ().stream())
+                .map(Mismatch::index)
+                .collect(Collectors.toSet());
+        boolean isUntouched = spec.rename() != null || TestCopies.isOwnedBy(run.resource(), "SnapshotSchedule");
+        if (comparison.agrees()) {
+            read();
+        } else if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {
+            unreadable(differing, comparison.describe());
+        }
+    }
+
+    /** All shards are restored. An overwritten index keeps the files that it has, so these were not read. */
+    void read() {
+        Set<String> indices = namesInSnapshot(target -> !record.inTheWay().containsKey(target));
+        indices.removeAll(record.missing().keySet());
+        List<String> wanted = run.resource().getSpec().indices();
+        boolean isWhole = (wanted.isEmpty() || wanted.equals(List.of("*")))
+                && record.inTheWay().isEmpty()
+                && record.missing().isEmpty();
+        Instant start = Timestamps.parse(run.resource().getStatus().startedAt()).orElse(Instant.MIN);
+        evidence()
+                .ifPresent(evidence -> evidence.add(() -> cluster.require(api -> api.snapshot(
+                                record.place().repository(), record.place().snapshot()))
+                        .map(info -> new DoubtRule.Reading(
+                                start, SnapshotMetadata.source(info, Instant.MIN), indices, isWhole))));
+    }
+
+    private Set<String> namesInSnapshot(Predicate<String> byNewName) {
+        return Stream.concat(record.targets().keySet().stream(), record.coverage().system().stream())
+                .filter(index -> byNewName.test(record.targets().getOrDefault(index, index)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Optional<Evidence> evidence() {
+        Optional<String> origin = references
+                .snapshot(run.resource())
+                .map(snapshot -> snapshot.getSpec().repositoryRef().name());
+        return references
+                .repository(run.resource())
+                .or(this::recordedRepository)
+                .map(used -> new Evidence(references.repositoryStatuses(), used, origin));
+    }
+
+    /** The Snapshot that named the repository can be deleted during the restore. */
+    private Optional<SnapshotRepository> recordedRepository() {
+        return references.repositoryStatuses().list(run.resource().getMetadata().getNamespace()).stream()
+                .filter(repository -> Unreadable.in(repository).isEmpty()
+                        && repository.getSpec().sharesClusterWith(record.place())
+                        && Registration.name(repository).equals(record.place().repository()))
+                .findFirst();
+    }
+}

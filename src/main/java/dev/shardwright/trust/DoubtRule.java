@@ -1,0 +1,132 @@
+package dev.shardwright.trust;
+
+import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.DoubtBuilder;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** What the attempts to read snapshots mean for the {@link Doubt} about a storage location. */
+public final class DoubtRule {
+    private static final int MOST_INDICES = 500;
+    private static final int LONGEST_CAUSE = 400;
+
+    /** A snapshot of the whole cluster leaves these out: names with a dot, except those in data streams of users. */
+    private static final Pattern HIDDEN = Pattern.compile("[.](?![df]s-[^.]).*");
+
+    private DoubtRule() {}
+
+    /**
+     * The snapshot of an attempt.
+     *
+     * @param selection identifies the patterns for which it was taken; empty if they are not known
+     * @param isOfCluster whether it is known to be of the whole cluster
+     */
+    public record Source(
+            String name, Instant start, Optional<String> selection, boolean isOfCluster, Set<String> indices) {
+        /** A snapshot whose content is not known. */
+        public Source(String name, Instant start, Optional<String> selection) {
+            this(name, start, selection, false, Set.of());
+        }
+    }
+
+    /**
+     * Data could not be read.
+     *
+     * @param by kind and name of the resource that tried it
+     * @param indices their names in the snapshot; none if they are not known
+     */
+    public record Damage(String by, Instant at, Source source, Set<String> indices, String cause) {}
+
+    /**
+     * All files of these indices were read.
+     *
+     * @param isWhole whether the Restore has left out no index
+     */
+    public record Reading(Instant startedAt, Source source, Set<String> indices, boolean isWhole) {}
+
+    public static Optional<Doubt> in(SnapshotRepository repository) {
+        return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::doubt);
+    }
+
+    public static Doubt after(Optional<Doubt> before, Damage damage, Storage storage) {
+        Optional<Doubt> open = before.filter(Doubt::awaitsReading);
+        Set<String> indices = new TreeSet<>(damage.indices());
+        open.ifPresent(doubt -> indices.addAll(doubt.indices()));
+        Instant start = damage.source().start();
+        return before.map(Doubt::toBuilder)
+                .orElseGet(DoubtBuilder::builder)
+                .foundAt(Timestamps.text(damage.at()))
+                .foundBy(damage.by())
+                .snapshot(damage.source().name())
+                .cause(ShortText.of(damage.cause(), LONGEST_CAUSE))
+                .takenAt(Timestamps.text(open.flatMap(doubt -> Timestamps.parse(doubt.takenAt()))
+                        .filter(start::isBefore)
+                        .orElse(start)))
+                .indices(indices.stream().limit(MOST_INDICES).toList())
+                .allIndices(damage.indices().isEmpty()
+                        || indices.size() > MOST_INDICES
+                        || open.filter(Doubt::allIndices).isPresent())
+                .selection(damage.source()
+                        .selection()
+                        .filter(own -> open.isEmpty() || own.equals(open.get().selection()))
+                        .orElse(null))
+                .location(storage.location())
+                .uuid(storage.uuid().orElse(null))
+                .build();
+    }
+
+    /** Only a reading counts that began after the error, and whose snapshot is not older than a damaged one. */
+    public static Doubt after(Doubt doubt, Reading reading) {
+        Source source = reading.source();
+        if (!reading.startedAt().isAfter(Timestamps.parse(doubt.foundAt()).orElse(Instant.MAX))
+                || source.start().isBefore(Timestamps.parse(doubt.takenAt()).orElse(Instant.MAX))) {
+            return doubt;
+        }
+
+        boolean isAlike =
+                source.selection().filter(own -> own.equals(doubt.selection())).isPresent();
+        boolean isAll = reading.isWhole()
+                && (isAlike || source.isOfCluster() || source.name().equals(doubt.snapshot()));
+        // An index that the snapshot would have selected, and lacks, was deleted. No later snapshot needs its files.
+        Predicate<String> isGone = index -> !source.indices().contains(index)
+                && (isAlike || (isAll && !HIDDEN.matcher(index).matches()));
+        Doubt rest = doubt.toBuilder()
+                .indices(doubt.indices().stream()
+                        .filter(index -> !reading.indices().contains(index) && !isGone.test(index))
+                        .toList())
+                .allIndices(doubt.allIndices() && !isAll)
+                .build();
+        boolean isOlder = Timestamps.parse(doubt.readSnapshotAt())
+                .filter(source.start()::isBefore)
+                .isPresent();
+        return rest.equals(doubt) || isOlder
+                ? rest
+                : rest.toBuilder()
+                        .readSnapshot(source.name())
+                        .readSnapshotAt(source.start().toString())
+                        .build();
+    }
+
+    /**
+     * Identifies the files of a repository.
+     *
+     * @param location digest of bucket and path, without the address of the service
+     * @param uuid the UUID in the files. Elasticsearch writes it with the first snapshot, and a copy has it too
+     */
+    public record Storage(String location, Optional<String> uuid) {
+        /** @param isEmpty whether it has no snapshot */
+        public boolean isSubjectOf(Doubt doubt, boolean isEmpty) {
+            return doubt.uuid() != null && (uuid.isPresent() || isEmpty)
+                    ? uuid.equals(Optional.of(doubt.uuid()))
+                    : location.equals(doubt.location());
+        }
+    }
+}

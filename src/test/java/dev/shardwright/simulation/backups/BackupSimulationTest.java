@@ -1,0 +1,39 @@
+package dev.shardwright.simulation.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.simulation.Stories;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Many runs of {@link BackupStory}. {@code -Dbackups.first=7 -Dbackups.stories=1} repeats one. */
+@Tag("simulation")
+@Execution(ExecutionMode.CONCURRENT)
+class BackupSimulationTest {
+    private static final long STORIES = Long.getLong("backups.stories", Stories.ALL ? 5000 : 100);
+    private static final long FIRST = Long.getLong("backups.first", 1);
+
+    @Test
+    void nothingIsDeletedAgainstEvidenceAndNoCopyStays() {
+        long inDoubt = 0;
+        for (long seed = FIRST; seed < FIRST + STORIES; seed++) {
+            BackupStory story = new BackupStory(seed, true);
+            assertThat(story.simulate()).as("story %d", seed).isEmpty();
+            inDoubt += story.wasInDoubt() ? 1 : 0;
+        }
+        assertThat(inDoubt).as("stories in which damage was found").isGreaterThanOrEqualTo(STORIES / 2);
+    }
+
+    @Test
+    void documentsAreLostWithoutTheRule() {
+        assertThat(LongStream.rangeClosed(1, 100)
+                        .boxed()
+                        .flatMap(seed -> new BackupStory(seed, false).simulate().stream())
+                        .filter(violation -> violation.endsWith(BackupGuarantees.LOST))
+                        .findFirst())
+                .isPresent();
+    }
+}

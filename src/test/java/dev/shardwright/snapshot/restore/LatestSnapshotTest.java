@@ -1,0 +1,77 @@
+package dev.shardwright.snapshot.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LatestSnapshotTest {
+    private final List<SnapshotInfo> snapshots = new ArrayList<>();
+
+    /** @param selected its spec.indices; null for a snapshot of another client */
+    private String taken(String name, int day, List<String> selected, String... indices) {
+        Instant start = Instant.parse("2026-11-%02dT02:00:00Z".formatted(day));
+        FakeSnapshot snapshot = new FakeSnapshot(
+                name,
+                selected == null ? Map.of() : Map.of(SnapshotMetadata.SELECTION, SnapshotMetadata.selection(selected)),
+                start,
+                start.plusSeconds(600));
+        for (String index : indices) {
+            snapshot.indices.put(index, new FakeIndex(index, index, 1, Map.of()));
+        }
+        snapshots.add(snapshot.info(Instant.MAX));
+        return name;
+    }
+
+    private LatestSnapshot chosen(String spec) {
+        return LatestSnapshot.of(
+                snapshots,
+                Serialization.unmarshal("snapshot: _latest\n" + spec, RestoreSpec.class),
+                RestoreResources.repository("True"));
+    }
+
+    @Test
+    void wholeClusterIsPreferredForEightDays() {
+        taken("whole", 1, List.of(), "orders", "products");
+        taken("one", 2, List.of("products"), "products");
+        taken("foreign", 3, null, "products");
+        assertThat(chosen("").name()).isEqualTo("whole");
+        assertThat(chosen("indices: [products]").name()).isEqualTo("foreign");
+
+        taken("late", 20, null, "products");
+        assertThat(chosen(""))
+                .isEqualTo(new LatestSnapshot(
+                        "late", Optional.of("The earlier snapshot whole of 2026-11-01T02:00:00Z also has orders")));
+    }
+
+    @Test
+    void deletedIndexComesBackOnlyIfItIsNamed() {
+        taken("before", 1, List.of(), "orders", "products");
+        taken("after", 2, List.of(), "products");
+        assertThat(chosen("").name()).isEqualTo("after");
+        assertThat(chosen("indices: [orders]").name()).isEqualTo("before");
+    }
+
+    @Test
+    void scheduleAndTimeLimitTheChoice() {
+        String first = taken("nightly-20261101-020000-0a1b2c3d", 1, List.of(), "orders");
+        String second = taken("nightly-20261102-020000-0a1b2c3e", 2, List.of(), "orders");
+        taken("nightly-eu-20261103-020000-0a1b2c3f", 3, List.of(), "orders");
+        assertThat(chosen("latest: {scheduleName: nightly}").name()).isEqualTo(second);
+        assertThat(chosen("latest: {before: '2026-11-02T03:09:00+01:00'}").name())
+                .isEqualTo(first);
+        assertThatThrownBy(() -> chosen("latest: {before: '2026-10-01T00:00:00Z'}"))
+                .hasMessageContaining("that fits is " + first);
+    }
+}
