@@ -506,8 +506,8 @@ spec:
                     if there is none.
                   properties:
                     allIndices:
-                      description: "true: the indices are not known, or more than\
-                        \ 500. A whole snapshot must be restored."
+                      description: "true until all indices of a snapshot were restored:\
+                        \ what has damaged one can have damaged others."
                       type: boolean
                     cause:
                       description: The error.
@@ -519,8 +519,8 @@ spec:
                       description: Kind and name of the resource that found this.
                       type: string
                     indices:
-                      description: The indices that must be restored before snapshots
-                        are trusted again.
+                      description: "The first 500 indices that could not be read,\
+                        \ and were not read since."
                       items:
                         type: string
                       type: array

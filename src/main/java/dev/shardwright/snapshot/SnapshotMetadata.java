@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What the operator writes into the metadata of a snapshot. */
 public final class SnapshotMetadata {
@@ -29,18 +31,28 @@ public final class SnapshotMetadata {
      */
     public static final String SELECTION = Names.GROUP + "/selection";
 
+    /** The name of a run, and the beginning of its UID. */
+    private static final Pattern OF_SCHEDULE = Pattern.compile("(.+)-[0-9]{8}-[0-9]{6}-[0-9a-f]{8}");
+
     private SnapshotMetadata() {}
+
+    /** The schedule that has taken a snapshot. */
+    public static Optional<String> schedule(SnapshotInfo snapshot) {
+        return Optional.of(OF_SCHEDULE.matcher(snapshot.name()))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1));
+    }
 
     /** The value of {@link #SELECTION}. */
     public static String selection(List<String> indices) {
         boolean isOfCluster = indices.isEmpty()
                 || (indices.contains("*") && indices.stream().noneMatch(pattern -> pattern.startsWith("-")));
-        return (isOfCluster ? "*" : "") + Digest.shortOf(indices);
+        return (isOfCluster ? DoubtRule.OF_CLUSTER : "") + Digest.shortOf(indices);
     }
 
     /** Whether a snapshot is known to be of the whole cluster. */
     public static boolean isOfCluster(SnapshotInfo snapshot) {
-        return snapshot.metadata().getOrDefault(SELECTION, "").startsWith("*");
+        return snapshot.metadata().getOrDefault(SELECTION, "").startsWith(DoubtRule.OF_CLUSTER);
     }
 
     /** @param unknownStart is used if the server does not report the start */
@@ -49,7 +61,7 @@ public final class SnapshotMetadata {
                 snapshot.name(),
                 snapshot.start().orElse(unknownStart),
                 Optional.ofNullable(snapshot.metadata().get(SELECTION)),
-                isOfCluster(snapshot),
+                schedule(snapshot).isPresent(),
                 Set.copyOf(snapshot.indices()));
     }
 }

@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
 
 /** What the attempts to read snapshots mean for the {@link Doubt} about a storage location. */
 public final class DoubtRule {
+    /** The beginning of the selection of a snapshot of the whole cluster. */
+    public static final String OF_CLUSTER = "*";
+
     private static final int MOST_INDICES = 500;
     private static final int LONGEST_CAUSE = 400;
 
@@ -27,13 +30,17 @@ public final class DoubtRule {
      * The snapshot of an attempt.
      *
      * @param selection identifies the patterns for which it was taken; empty if they are not known
-     * @param isOfCluster whether it is known to be of the whole cluster
+     * @param isScheduled whether a schedule has taken it
      */
     public record Source(
-            String name, Instant start, Optional<String> selection, boolean isOfCluster, Set<String> indices) {
+            String name, Instant start, Optional<String> selection, boolean isScheduled, Set<String> indices) {
         /** A snapshot whose content is not known. */
         public Source(String name, Instant start, Optional<String> selection) {
             this(name, start, selection, false, Set.of());
+        }
+
+        boolean isOfCluster() {
+            return selection.filter(text -> text.startsWith(OF_CLUSTER)).isPresent();
         }
     }
 
@@ -71,9 +78,7 @@ public final class DoubtRule {
                         .filter(start::isBefore)
                         .orElse(start)))
                 .indices(indices.stream().limit(MOST_INDICES).toList())
-                .allIndices(damage.indices().isEmpty()
-                        || indices.size() > MOST_INDICES
-                        || open.filter(Doubt::allIndices).isPresent())
+                .allIndices(true)
                 .selection(damage.source()
                         .selection()
                         .filter(own -> open.isEmpty() || own.equals(open.get().selection()))
@@ -93,11 +98,13 @@ public final class DoubtRule {
 
         boolean isAlike =
                 source.selection().filter(own -> own.equals(doubt.selection())).isPresent();
-        boolean isAll = reading.isWhole()
-                && (isAlike || source.isOfCluster() || source.name().equals(doubt.snapshot()));
+        boolean isAll = reading.isWhole() && speaksForAll(source, doubt);
         // An index that the snapshot would have selected, and lacks, was deleted. No later snapshot needs its files.
         Predicate<String> isGone = index -> !source.indices().contains(index)
-                && (isAlike || (isAll && !HIDDEN.matcher(index).matches()));
+                && (isAlike
+                        || (isAll
+                                && source.isOfCluster()
+                                && !HIDDEN.matcher(index).matches()));
         Doubt rest = doubt.toBuilder()
                 .indices(doubt.indices().stream()
                         .filter(index -> !reading.indices().contains(index) && !isGone.test(index))
@@ -115,6 +122,14 @@ public final class DoubtRule {
                         .build();
     }
 
+    /** A snapshot of a few indices says nothing about the others. One of another client speaks only for its own error. */
+    private static boolean speaksForAll(Source source, Doubt doubt) {
+        boolean needsCluster = doubt.selection() != null && doubt.selection().startsWith(OF_CLUSTER);
+        return source.isOfCluster()
+                || (source.isScheduled() && !needsCluster)
+                || (source.selection().isEmpty() && source.name().equals(doubt.snapshot()));
+    }
+
     /**
      * Identifies the files of a repository.
      *
@@ -124,9 +139,8 @@ public final class DoubtRule {
     public record Storage(String location, Optional<String> uuid) {
         /** @param isEmpty whether it has no snapshot */
         public boolean isSubjectOf(Doubt doubt, boolean isEmpty) {
-            return doubt.uuid() != null && (uuid.isPresent() || isEmpty)
-                    ? uuid.equals(Optional.of(doubt.uuid()))
-                    : location.equals(doubt.location());
+            boolean isIdentified = doubt.uuid() != null && (uuid.isPresent() || isEmpty);
+            return isIdentified ? uuid.equals(Optional.of(doubt.uuid())) : location.equals(doubt.location());
         }
     }
 }

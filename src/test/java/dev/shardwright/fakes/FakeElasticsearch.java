@@ -432,6 +432,7 @@ public class FakeElasticsearch implements DataApi {
             index.settings.put(FakeIndex.HISTORY, newId()); // a new index has none
         }
         index.settings.keySet().removeAll(restore.leftOut());
+        index.settings.putAll(restore.settings());
         index.lacking = false;
         if (!restore.aliases()) {
             index.aliases.clear();

@@ -187,6 +187,10 @@ class ManifestMistakesTest {
                         "IndexLifecycle",
                         "l",
                         OF_SEARCH + "indices: [a-*], rules: {deleteAfter: 9d}, allowDeletionWithoutSnapshot: true")
+                + resource(
+                        "IndexLifecycle",
+                        "m",
+                        OF_SEARCH + "indices: [b-*], rules: {deleteAfter: 9d}, requireSnapshot: {scheduleName: s}")
                 + "---\n"
                 + CLUSTER.replace("search", "other");
 

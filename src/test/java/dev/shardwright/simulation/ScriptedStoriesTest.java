@@ -140,4 +140,9 @@ class ScriptedStoriesTest {
                 .findFirst();
         assertThat(failure).isEmpty();
     }
+
+    @Test
+    void restartAndHibernationWaitForASnapshot() {
+        succeeds(ScriptedStory.SNAPSHOT_RUNS);
+    }
 }

@@ -75,10 +75,11 @@ enum ScriptedStory {
         d.index(2, 1);
         for (String change : List.of("update: {restartTrigger: now}", "hibernate: true")) {
             d.settle();
-            d.world().elasticsearch().snapshots().runUntil(d.world().clock().now() + 1_200_000);
+            d.world().elasticsearch().runSnapshot(true);
             d.advance(6_000);
             d.apply(spec("master: 1, data: 2", change));
             d.advance(1_200_000);
+            d.world().elasticsearch().runSnapshot(false);
         }
     }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */

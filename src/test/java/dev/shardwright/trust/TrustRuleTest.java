@@ -32,7 +32,7 @@ class TrustRuleTest {
     }
 
     private static Source snapshot(int number, String... indices) {
-        return new Source("s" + number, hour(number), Optional.of("nightly"), false, Set.of(indices));
+        return new Source("s" + number, hour(number), Optional.of("nightly"), true, Set.of(indices));
     }
 
     private static Doubt failed(Optional<Doubt> before, int snapshot, Set<String> indices) {
@@ -67,9 +67,16 @@ class TrustRuleTest {
     }
 
     @Test
-    void readingTheIndexClearsThatSnapshotAndLaterOnes() {
-        assertThat(trusted(read(doubt, snapshot(2, "a", "b"), "a"))).containsExactly(2, 3, 20);
-        assertThat(trusted(read(doubt, snapshot(3, "a", "b"), "a"))).containsExactly(3, 20);
+    void readingAllIndicesClearsThatSnapshotAndLaterOnes() {
+        assertThat(trusted(read(doubt, snapshot(2, "a", "b"), "a", "b"))).containsExactly(2, 3, 20);
+        assertThat(trusted(read(doubt, snapshot(3, "a", "b"), "a", "b"))).containsExactly(3, 20);
+    }
+
+    @Test
+    void readingOnlyTheDamagedIndexIsNotEnough() {
+        assertThat(trusted(read(doubt, snapshot(3, "a", "b"), "a"))).isEmpty();
+        assertThat(trusted(read(doubt, new Source("s3", hour(3), Optional.of("only-a"), false, Set.of("a")), "a")))
+                .isEmpty();
     }
 
     @Test
@@ -100,7 +107,7 @@ class TrustRuleTest {
         Doubt both = failed(Optional.of(doubt), 1, Set.of("b"));
         assertThat(trusted(read(both, snapshot(1, "a", "b"), "a", "b"))).isEmpty();
         assertThat(trusted(read(both, snapshot(3, "a", "b"), "b"))).isEmpty();
-        assertThat(trusted(read(read(both, snapshot(3, "a", "b"), "b"), snapshot(2, "a", "b"), "a")))
+        assertThat(trusted(read(read(both, snapshot(3, "a", "b"), "b"), snapshot(2, "a", "b"), "a", "b")))
                 .containsExactly(3, 20);
     }
 

@@ -58,6 +58,7 @@ class DamagedBackupTest {
         assertThat(backups.restore("over", "repositoryRef: {name: backups}, conflict: Overwrite, snapshot: " + first))
                 .contains("would be lost");
 
+        backups.deleteOldIndices("proof: true");
         backups.repository("fresh", "");
         backups.schedule("fresh", "");
         backups.awaitProtected("True", "LastRunSucceeded");

@@ -112,7 +112,8 @@ class ScheduleTest {
         ScheduledRun proof = status().lastProof();
         Console.print("  proof: " + proof);
         assertThat(proof.message())
-                .matches("often-[0-9]{8}-[0-9]{6}: " + DOCUMENTS + " documents in 2 indices, as expected");
+                .matches("often-[0-9]{8}-[0-9]{6}: " + DOCUMENTS
+                        + " documents in 2 indices, as expected. From snapshot .*");
         Restore drill = resources.get(Restore.class, proof.name());
         assertThat(proof.at()).isEqualTo(drill.getStatus().finishedAt());
         assertThat(proof.message()).startsWith(drill.getSpec().snapshotRef().name() + ":");

@@ -25,11 +25,11 @@ public record Doubt(
                 "When the newest snapshot with an error began (RFC 3339). Reading an older one proves nothing.")
         String takenAt,
 
-        @JsonPropertyDescription("The indices that must be restored before snapshots are trusted again.")
+        @JsonPropertyDescription("The first 500 indices that could not be read, and were not read since.")
         List<String> indices,
 
         @JsonPropertyDescription(
-                "true: the indices are not known, or more than 500. A whole snapshot must be restored.")
+                "true until all indices of a snapshot were restored: what has damaged one can have damaged others.")
         Boolean allIndices,
 
         @JsonPropertyDescription(

@@ -249,9 +249,11 @@ public interface HttpSnapshots extends SnapshotApi {
                     if (!features.isEmpty()) {
                         restore.featureStates(features);
                     }
-                    if (wanted.withoutReplicas()) {
-                        restore.indexSettings(
-                                settings -> settings.numberOfReplicas("0").autoExpandReplicas("false"));
+                    if (!wanted.settings().isEmpty()) {
+                        restore.indexSettings(settings -> {
+                            wanted.settings().forEach((key, value) -> settings.otherSettings(key, JsonData.of(value)));
+                            return settings;
+                        });
                     }
                     if (!wanted.leftOut().isEmpty()) {
                         restore.ignoreIndexSettings(wanted.leftOut());

@@ -3,6 +3,7 @@ package dev.shardwright.elasticsearch.snapshot;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param featureStates features whose system indices are restored. OpenSearch has no features, and refuses a request
  *     with one
  * @param leftOut       settings of the indices that are not restored
- * @param withoutReplicas whether the indices have no replicas from the start
+ * @param settings settings that the indices have from the start
  */
 public record NewRestore(
         List<String> indices,
@@ -29,10 +30,13 @@ public record NewRestore(
         boolean globalState,
         List<String> featureStates,
         List<String> leftOut,
-        boolean withoutReplicas) {
+        Map<String, String> settings) {
+    /** Marks a test copy with the UID of its Restore. No node has this attribute, so the filter has no effect. */
+    public static final String COPY_OF = "index.routing.allocation.exclude.shardwright_test";
+
     private static final String POLICY = "index.lifecycle.name";
 
-    /** A restore with the replicas that the snapshot has. */
+    /** A restore with the settings that the snapshot has. */
     public NewRestore(
             List<String> indices,
             boolean partial,
@@ -41,11 +45,11 @@ public record NewRestore(
             boolean globalState,
             List<String> featureStates,
             List<String> leftOut) {
-        this(indices, partial, renaming, aliases, globalState, featureStates, leftOut, false);
+        this(indices, partial, renaming, aliases, globalState, featureStates, leftOut, Map.of());
     }
 
     /** The same restore for a copy that is only counted: it needs its space once, and no block prevents its deletion. */
-    public NewRestore asTestCopy() {
+    public NewRestore asTestCopy(String uid) {
         Stream<String> more = Stream.of("index.blocks.read*", "index.blocks.metadata");
         return new NewRestore(
                 indices,
@@ -55,7 +59,7 @@ public record NewRestore(
                 globalState,
                 featureStates,
                 Stream.concat(leftOut.stream(), more).toList(),
-                true);
+                Map.of("index.number_of_replicas", "0", "index.auto_expand_replicas", "false", COPY_OF, uid));
     }
 
     /** The restore of these indices and data streams with the options of a spec. */

@@ -63,11 +63,14 @@ final class ResourceMetrics {
                     ResourceMetrics::ready),
             new Metric<>(
                     "shardwright_snapshot_repository_in_doubt",
-                    "1 if data could not be read from a SnapshotRepository, so that all its snapshots are in doubt.",
+                    "1 if all snapshots of a SnapshotRepository are in doubt, and it is not read-only.",
                     SnapshotRepository.class,
                     repository -> Stream.of(new Sample(
                             namesOfResource(repository),
-                            TrustRule.ofNext(repository).isInDoubt() ? 1 : 0))),
+                            (TrustRule.ofNext(repository).isInDoubt()
+                                            && !repository.getSpec().readOnly())
+                                    ? 1
+                                    : 0))),
             new Metric<>(
                     "shardwright_autoscaling_replicas",
                     "Number of nodes that autoscaling has chosen for a pool of an ElasticCluster.",

@@ -6,24 +6,22 @@ import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.snapshot.TestCopies;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Deletes the {@link TestCopies} of a Restore. It knows them by their UUIDs, also after a shard has moved. */
+/** Deletes the {@link TestCopies} of a Restore. They have a mark from their creation, so none is missed. */
 record CopyRemoval(TargetCluster cluster, Restore restore, RestoreRecord record) {
 
     void run() {
-        Map<String, RestoreRecord.RestoredIndex> made = record.made() == null ? unrecorded() : record.made();
-        Predicate<String> isProof =
-                name -> TestCopies.isProof(restore) && record.targets().containsValue(name);
-        Set<String> copies = cluster.require(api -> IndexList.of(api, isProof.or(made::containsKey))).stream()
-                .filter(index -> isProof.test(index.name())
-                        || (made.containsKey(index.name())
-                                && made.get(index.name()).is().isOf(index)))
+        Set<String> targets = Set.copyOf(record.targets().values());
+        Set<String> copies = cluster.require(api -> IndexList.of(api, targets::contains)).stream()
+                .filter(index -> targets.contains(index.name())
+                        && restore.getMetadata()
+                                .getUid()
+                                .equals(index.settings().get(NewRestore.COPY_OF)))
                 .map(IndexDetails::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
@@ -33,16 +31,5 @@ record CopyRemoval(TargetCluster cluster, Restore restore, RestoreRecord record)
             stream.all().forEach(copies::remove);
         }
         copies.forEach(index -> cluster.require(api -> api.deleteIndex(index)));
-    }
-
-    /** The restore may have started just before the Restore was deleted. */
-    private Map<String, RestoreRecord.RestoredIndex> unrecorded() {
-        DetectRestoreStart detection = new DetectRestoreStart(
-                record.place().repository(),
-                record.place().snapshot(),
-                Set.copyOf(record.targets().values()),
-                record.inTheWay(),
-                Set.of());
-        return detection.detect(cluster) instanceof RestoreStart.Started(var made) ? made : Map.of();
     }
 }

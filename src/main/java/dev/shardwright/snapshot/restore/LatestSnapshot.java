@@ -37,7 +37,11 @@ record LatestSnapshot(String name, Optional<String> note) {
                             ? "none of the " + snapshots.size()
                                     + " snapshots in the repository is complete: choose one in"
                                     + " spec.snapshot, with spec.partial: true"
-                            : "no complete snapshot matches spec.latest" + search.hint(WANTED));
+                            : "no complete snapshot matches spec.latest."
+                                    + (search.complete().anyMatch(search::isOfWantedSchedule)
+                                            ? "before"
+                                            : "scheduleName")
+                                    + search.hint(WANTED));
         }
         List<SnapshotInfo> fitting = allowed.stream().filter(search::fits).toList();
         if (fitting.isEmpty()) {
@@ -76,7 +80,7 @@ record LatestSnapshot(String name, Optional<String> note) {
             return 2;
         }
         return snapshot.metadata().containsKey(SnapshotMetadata.SELECTION)
-                        && SnapshotSearch.schedule(snapshot).isEmpty()
+                        && SnapshotMetadata.schedule(snapshot).isEmpty()
                 ? 0
                 : 1;
     }

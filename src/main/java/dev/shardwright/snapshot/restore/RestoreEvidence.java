@@ -81,7 +81,7 @@ record RestoreEvidence(
         Set<String> indices = namesInSnapshot(target -> !record.inTheWay().containsKey(target));
         indices.removeAll(record.missing().keySet());
         List<String> wanted = run.resource().getSpec().indices();
-        boolean isWhole = (wanted.isEmpty() || wanted.equals(List.of("*")))
+        boolean selectsAll = wanted.isEmpty()
                 && record.inTheWay().isEmpty()
                 && record.missing().isEmpty();
         Instant start = Timestamps.parse(run.resource().getStatus().startedAt()).orElse(Instant.MIN);
@@ -89,7 +89,13 @@ record RestoreEvidence(
                 .ifPresent(evidence -> evidence.add(() -> cluster.require(api -> api.snapshot(
                                 record.place().repository(), record.place().snapshot()))
                         .map(info -> new DoubtRule.Reading(
-                                start, SnapshotMetadata.source(info, Instant.MIN), indices, isWhole))));
+                                start,
+                                SnapshotMetadata.source(info, Instant.MIN),
+                                indices,
+                                selectsAll
+                                        || info.indices().stream()
+                                                .allMatch(index -> indices.contains(index)
+                                                        || info.featureIndices().contains(index))))));
     }
 
     private Set<String> namesInSnapshot(Predicate<String> byNewName) {

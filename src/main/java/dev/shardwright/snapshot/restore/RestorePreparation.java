@@ -145,7 +145,8 @@ record RestorePreparation(
             obstacles.add(new Obstacle(
                     SnapshotReason.SnapshotsInDoubt,
                     "these indices would be lost if the restore failed: " + ShortList.of(replaced, 5)
-                            + ". Restore under other names first (spec.rename), or delete them. Note that "
+                            + ". Restore under other names (spec.rename), and delete them only after that has succeeded."
+                            + " Note that "
                             + doubt.get().why()));
         }
         return result.with(obstacles, List.of(doubt.get().why()));

@@ -121,16 +121,20 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 why -> why.reason().equals("ALLOCATION_FAILED") && ReadErrors.countsAgainstSnapshot(why.details()));
     }
 
-    /** A shard whose node has left. */
-    Optional<String> lostShard() {
+    /** A shard whose node has stopped, or whose storage was not reachable. It makes the cluster red, perhaps for good. */
+    Optional<String> setback() {
         return primaries()
-                .filter(p -> p.copy().state() == ShardCopy.State.UNASSIGNED
-                        && p.copy()
-                                .unassigned()
-                                .filter(why -> why.reason().startsWith("NODE_"))
-                                .isPresent())
-                .findFirst()
-                .map(p -> "shard " + p.copy().shard() + " of " + p.index());
+                .filter(p -> !isActive(p.copy()))
+                .flatMap(p -> p
+                        .copy()
+                        .unassigned()
+                        .filter(why -> !OF_THE_RESTORE.contains(why.reason())
+                                || !ReadErrors.countsAgainstSnapshot(why.details()))
+                        .map(why -> ("shard " + p.copy().shard() + " of " + p.index() + ": " + why.reason() + " "
+                                        + why.details())
+                                .strip())
+                        .stream())
+                .findFirst();
     }
 
     /** The indices of which a shard is not restored. */

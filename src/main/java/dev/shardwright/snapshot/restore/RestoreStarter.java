@@ -258,7 +258,9 @@ record RestoreStarter(
         return api.startRestore(
                 record.place().repository(),
                 record.place().snapshot(),
-                TestCopies.areMadeBy(restore) ? wanted.asTestCopy() : wanted);
+                TestCopies.areMadeBy(restore)
+                        ? wanted.asTestCopy(restore.getMetadata().getUid())
+                        : wanted);
     }
 
     private boolean isForeign(IndexDetails index) {

@@ -8,6 +8,7 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.index.IndexApi.Documents;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
@@ -38,7 +39,12 @@ record RestoreVerifier(
         Map<String, Integer> shards = progress.primaryShards();
         Map<String, Counted> found = new HashMap<>();
         for (CountIndex index : indices(record.targetNames(), shards::get)) {
-            found.put(index.name(), run.retry(() -> cluster.ask(index::run)));
+            // A test begins again after an error, and so sees a shard that was lost meanwhile.
+            found.put(
+                    index.name(),
+                    TestCopies.areMadeBy(run.resource())
+                            ? cluster.ask(index::run)
+                            : run.retry(() -> cluster.ask(index::run)));
         }
         Counts remembered =
                 references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING);

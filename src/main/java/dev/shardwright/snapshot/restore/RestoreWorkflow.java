@@ -209,18 +209,25 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
                     "Elasticsearch could not restore " + ErrorText.steady(failure.get())
-                            + (TestCopies.areMadeBy(run.resource())
-                                    ? ""
-                                    : ". The cluster is red until you delete these indices: "
-                                            + ShortList.of(new TreeSet<>(progress.unfinished()), 5)));
+                            + (TestCopies.areMadeBy(run.resource()) ? "" : consequences(progress, record)));
         }
-        Optional<String> lost = progress.lostShard();
-        if (lost.isPresent() && TestCopies.areMadeBy(run.resource())) {
+        Optional<String> setback = progress.setback();
+        if (setback.isPresent() && TestCopies.areMadeBy(run.resource())) {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
-                    "the node with " + lost.get() + " has left the cluster. This says nothing about the snapshot");
+                    "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
+                            + " snapshot: " + ErrorText.steady(setback.get()));
         }
         return progress;
+    }
+
+    private static String consequences(RestoreProgress progress, RestoreRecord record) {
+        boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
+        return ". The cluster is red, and its snapshots fail, until you delete these indices: "
+                + ShortList.of(new TreeSet<>(progress.unfinished()))
+                + (hasOverwritten
+                        ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
+                        : "");
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import static dev.shardwright.snapshot.SnapshotMetadata.schedule;
+
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
@@ -11,15 +13,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the snapshots of a repository with the spec of a Restore. It has no side effects. */
 record SnapshotSearch(List<SnapshotInfo> snapshots, RestoreSpec spec) {
-    /** The name of a run, and the beginning of its UID. */
-    private static final Pattern OF_SCHEDULE = Pattern.compile("(.+)-[0-9]{8}-[0-9]{6}-[0-9a-f]{8}");
 
     /** The complete snapshots, the newest first. */
     Stream<SnapshotInfo> complete() {
@@ -88,17 +86,11 @@ record SnapshotSearch(List<SnapshotInfo> snapshots, RestoreSpec spec) {
         return snapshot.start().orElse(Instant.EPOCH);
     }
 
-    static Optional<String> schedule(SnapshotInfo snapshot) {
-        return Optional.of(OF_SCHEDULE.matcher(snapshot.name()))
-                .filter(Matcher::matches)
-                .map(name -> name.group(1));
-    }
-
     static boolean isSameSchedule(SnapshotInfo one, SnapshotInfo other) {
         return schedule(one).isPresent() && schedule(one).equals(schedule(other));
     }
 
-    private boolean isOfWantedSchedule(SnapshotInfo snapshot) {
+    boolean isOfWantedSchedule(SnapshotInfo snapshot) {
         Optional<String> wanted = Optional.ofNullable(spec.latest()).map(RestoreSpec.Latest::scheduleName);
         return wanted.isEmpty() || wanted.equals(schedule(snapshot));
     }

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The indices that a drill has restored. They are recognized by the snapshot from which their shards were restored, and not
- * only by their names. If any request is not answered completely, nothing is deleted.
+ * The indices that the Restore of a drill has left, as those of releases up to 60df3306 do. They are recognized by the
+ * snapshot from which their shards were restored, and not only by their names.
+ * If any request is not answered completely, nothing is deleted.
  *
  * @param repository the name of the repository in Elasticsearch
  * @param snapshot the name of the snapshot in the repository

@@ -40,6 +40,9 @@ final class BackupGuarantees {
     /** Snapshot and index of each successful read. */
     private final Set<List<String>> read = new HashSet<>();
 
+    /** The indices of each snapshot that were read since the last failure; null if one was read completely. */
+    private Map<String, Set<String>> readSinceFailure;
+
     private final Set<String> violations = new LinkedHashSet<>();
 
     BackupGuarantees(BackupNamespace namespace, IndexLifecycle lifecycle) {
@@ -64,6 +67,14 @@ final class BackupGuarantees {
         ShardRecovery.Source source = copy.source.orElseThrow();
         if (isWhole) {
             unread.remove(source.index());
+            if (readSinceFailure != null && cluster.snapshots.containsKey(source.snapshot())) {
+                Set<String> indices = readSinceFailure.computeIfAbsent(source.snapshot(), name -> new HashSet<>());
+                indices.add(source.index());
+                if (indices.equals(
+                        cluster.snapshots.get(source.snapshot()).indices.keySet())) {
+                    readSinceFailure = null;
+                }
+            }
             read.add(List.of(source.snapshot(), source.index()));
         } else {
             missed.put(
@@ -84,6 +95,7 @@ final class BackupGuarantees {
                         .source
                         .orElseThrow()
                         .index());
+                readSinceFailure = new HashMap<>();
                 knownLost.addAll(missed.getOrDefault(failed.group(1), List.of()));
             }
         }
@@ -128,7 +140,7 @@ final class BackupGuarantees {
 
     /** An index that the cluster no longer has cannot be read from a newer snapshot. */
     private void requireNoEvidence(String what) {
-        if (unread.stream().anyMatch(cluster.indices::containsKey)) {
+        if (readSinceFailure != null || unread.stream().anyMatch(cluster.indices::containsKey)) {
             violations.add(what + " although " + unread + " could not be read");
         }
     }

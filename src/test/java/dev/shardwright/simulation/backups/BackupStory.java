@@ -135,6 +135,11 @@ final class BackupStory {
             case 14 -> setFreeBytes(random.nextBoolean() ? 1 : 1 << 20);
             case 15 -> cluster.outcome = random.nextBoolean() ? SnapshotInfo.State.FAILED : SnapshotInfo.State.SUCCESS;
             case 16 -> schedule.setStatus(null);
+            case 17 ->
+                any(cluster.indices.values().stream()
+                                .filter(copy -> copy.source.isPresent())
+                                .toList())
+                        .ifPresent(copy -> copy.shards.replaceAll(shard -> FakeIndex.Shard.LOST));
             default -> {}
         }
     }

@@ -74,7 +74,7 @@ final class Answers {
                 cluster.routing().registrations().isReadOnly()
                         ? new WriteBlocks(List.of(), List.of("cluster.blocks.read_only"))
                         : WriteBlocks.NONE,
-                cluster.snapshots().at(clock.now()));
+                cluster.snapshots());
     }
 
     List<NodeVersion> versions() {

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.elasticsearch;
 
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import dev.shardwright.simulation.VirtualClock;
@@ -24,7 +25,7 @@ public final class SimElasticsearch {
     private final Trace trace;
     private final Votes votes = new Votes();
     private final Routing routing;
-    private final RunningSnapshots snapshots = new RunningSnapshots();
+    private List<SnapshotActivity> snapshots = List.of();
     private final Set<EsNode> alive = new LinkedHashSet<>();
     private final Set<EsNode> members = new LinkedHashSet<>();
     private final Set<EsNode> missed = new LinkedHashSet<>(); // stopped, and detected as failed
@@ -319,7 +320,15 @@ public final class SimElasticsearch {
         return nodes.stream().map(EsNode::id).collect(Collectors.toSet());
     }
 
-    public RunningSnapshots snapshots() {
+    public List<SnapshotActivity> snapshots() {
         return snapshots;
+    }
+
+    /** Starts or ends the snapshot of another client, which needs all nodes with shards. */
+    public void runSnapshot(boolean runs) {
+        snapshots = runs
+                ? List.of(new SnapshotActivity(false, "nightly", Optional.empty(), 1, 0, Optional.empty()))
+                : List.of();
+        version++;
     }
 }

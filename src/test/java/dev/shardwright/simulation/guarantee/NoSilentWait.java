@@ -36,7 +36,8 @@ final class NoSilentWait implements Guarantee {
         }
         due = now + INTERVAL;
         List<Object> current = state(world);
-        if (!current.equals(state)) {
+        // A snapshot ends by itself, so the wait for it needs no person.
+        if (!current.equals(state) || !world.elasticsearch().snapshots().isEmpty()) {
             state = current;
             since = now;
         }

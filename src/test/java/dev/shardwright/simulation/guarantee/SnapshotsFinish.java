@@ -10,8 +10,7 @@ final class SnapshotsFinish implements Guarantee {
     public void before(World world, TakeDown takeDown) {
         Optional<EsNode> master =
                 world.elasticsearch().master().filter(node -> takeDown.nodes().contains(node.name()));
-        if (master.isPresent()
-                && !world.elasticsearch().snapshots().at(world.clock().now()).isEmpty()) {
+        if (master.isPresent() && !world.elasticsearch().snapshots().isEmpty()) {
             throw broken(master.get(), " is stopped while a snapshot runs");
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import java.util.List;
@@ -91,5 +92,26 @@ class RestoreProgressTest {
                         RestoreFixtures.copy(State.INITIALIZING, null, null),
                         RestoreFixtures.copy(State.UNASSIGNED, "NEW_INDEX_RESTORED", "no_attempt"))));
         assertThat(new RestoreProgress(two, List.of(recovery)).byteProgress()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNASSIGNED, CLUSTER_RECOVERED, '', true",
+        "UNASSIGNED, NODE_LEFT, node_left [n], true",
+        "INITIALIZING, ALLOCATION_FAILED, Connection refused, true",
+        "INITIALIZING, ALLOCATION_FAILED, Blob object [x] not found, false",
+        "INITIALIZING, NEW_INDEX_RESTORED, restore_source[r/s], false"
+    })
+    void faultOfANodeOrTheNetworkIsASetbackAndNoDamage(
+            ShardCopy.State state, String reason, String details, boolean isSetback) {
+        IndexShards.Copy copy = new IndexShards.Copy(
+                0,
+                true,
+                state,
+                Optional.of(new IndexShards.Unassigned(reason, details, 1, "no_attempt")),
+                Optional.empty());
+        RestoreProgress progress = new RestoreProgress(List.of(new IndexShards("a", List.of(copy))), List.of());
+        assertThat(progress.setback().isPresent()).isEqualTo(isSetback);
+        assertThat(progress.damage()).isEmpty();
     }
 }
