@@ -81,6 +81,8 @@ enum ScriptedStory {
             d.advance(1_200_000);
             d.world().elasticsearch().runSnapshot(false);
         }
+        d.await("the hibernation", world -> world.store().list(Pod.class).isEmpty());
+        d.apply(spec("master: 1, data: 2"));
     }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {

@@ -63,7 +63,11 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal, 
         Outcome<List<SnapshotInfo>> first = askForList();
         return switch (first instanceof Outcome.Refused<List<SnapshotInfo>> ? askForList() : first) {
             case Outcome.Accepted<List<SnapshotInfo>>(var snapshots) -> snapshots;
-            case Outcome.Refused<List<SnapshotInfo>>(var why) -> throw unreadable(why);
+            case Outcome.Refused<List<SnapshotInfo>>(var why) ->
+                throw unreadable(
+                        why,
+                        first instanceof Outcome.Refused<List<SnapshotInfo>>(var earlier)
+                                && earlier.reason().equals(why.reason()));
         };
     }
 
@@ -74,9 +78,12 @@ record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal, 
                 : api.newestSnapshots(found.name(), RepositoryWorkflow.NEWEST));
     }
 
-    private FailedException unreadable(ErrorResponse why) {
+    /** @param isRepeated whether both attempts had this error. Two deletions can fail them with different ones */
+    private FailedException unreadable(ErrorResponse why, boolean isRepeated) {
         Diagnosis diagnosis = Diagnosis.of(why);
-        if (diagnosis.reason() == SnapshotReason.NotVerified && ReadErrors.namesDamage(diagnosis.message())) {
+        if (isRepeated
+                && diagnosis.reason() == SnapshotReason.NotVerified
+                && ReadErrors.namesDamage(diagnosis.message())) {
             damaged.accept(diagnosis.message());
         }
         return new FailedException(

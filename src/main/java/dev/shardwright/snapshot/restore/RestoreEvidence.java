@@ -9,6 +9,7 @@ import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Unreadable;
@@ -37,11 +38,7 @@ record RestoreEvidence(
 
     /** Elasticsearch reads the metadata of each index before it starts. */
     void refused(ErrorResponse why) {
-        // Another client may have deleted the whole snapshot since the check.
-        if (ReadErrors.namesDamage(ErrorText.of(why))
-                && !cluster.ask(api -> api.snapshot(
-                                record.place().repository(), record.place().snapshot()))
-                        .equals(new Outcome.Accepted<>(Optional.empty()))) {
+        if (ReadErrors.namesDamage(ErrorText.of(why)) && !isDeleted()) {
             unreadable(Set.copyOf(record.targets().values()), ErrorText.of(why));
         }
     }
@@ -53,7 +50,9 @@ record RestoreEvidence(
                 record.place().snapshot(),
                 Timestamps.parse(status.snapshotTime()).orElse(run.now()),
                 Optional.ofNullable(status.snapshotSelection()));
+        // The cluster that writes does not know of a restore from a read-only repository.
         evidence()
+                .filter(evidence -> !evidence.used().getSpec().readOnly() || !isDeleted())
                 .ifPresent(evidence -> evidence.add(new DoubtRule.Damage(
                         Names.withKind(run.resource()),
                         run.now(),
@@ -96,6 +95,14 @@ record RestoreEvidence(
                                         || info.indices().stream()
                                                 .allMatch(index -> indices.contains(index)
                                                         || info.featureIndices().contains(index))))));
+    }
+
+    /** Whether the whole snapshot was deleted since the check, which explains missing files. */
+    private boolean isDeleted() {
+        return cluster.ask(api -> api.snapshot(
+                                record.place().repository(), record.place().snapshot()))
+                        instanceof Outcome.Accepted<Optional<SnapshotInfo>>(var info)
+                && info.isEmpty();
     }
 
     private Set<String> namesInSnapshot(Predicate<String> byNewName) {

@@ -329,6 +329,6 @@ public final class SimElasticsearch {
         snapshots = runs
                 ? List.of(new SnapshotActivity(false, "nightly", Optional.empty(), 1, 0, Optional.empty()))
                 : List.of();
-        version++;
+        changed();
     }
 }

@@ -1,0 +1,83 @@
+package dev.shardwright.snapshot.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.trust.TrustRule;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The check of a repository has read the snapshot "old", whose file then disappears. */
+class DoubtCheckTest {
+    private final Deque<String> missing = new ArrayDeque<>();
+    private final FakeElasticsearch cluster = new FakeElasticsearch() {
+        @Override
+        public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+            return missing.isEmpty()
+                    ? super.newestSnapshots(repository, most)
+                    : refused(404, "snapshot_missing_exception", "[" + missing.remove() + "] is missing");
+        }
+    };
+    private final SimulatedRepository world = new SimulatedRepository(
+            new SimulatedOperator(cluster.clock, 1),
+            cluster,
+            Repositories.repo("backups").build());
+
+    @BeforeEach
+    void loseTheFile() {
+        world.resource.setSpec(
+                Serialization.unmarshal("clusterRef: {name: es}\ns3: {bucket: backups}", SnapshotRepositorySpec.class));
+        add("old");
+        world.reconcile();
+        cluster.snapshots.clear();
+        add("new");
+    }
+
+    private void add(String name) {
+        cluster.snapshots.put(name, new FakeSnapshot(name, Map.of(), Instant.EPOCH, Instant.EPOCH));
+    }
+
+    /** @param errors the snapshots that the next lists miss */
+    private TrustRule.Level afterCheck(String... errors) {
+        missing.addAll(List.of(errors));
+        cluster.clock.advance(Duration.ofMinutes(11));
+        world.reconcile();
+        return TrustRule.ofNext(world.resource).level();
+    }
+
+    @Test
+    void doubtOutlivesTheDamagedSnapshotAndTheStatus() {
+        assertThat(afterCheck("old", "old")).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        world.putBack(SimulatedResource.PutBack.FromGit);
+        world.restartOperator();
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+    }
+
+    @Test
+    void fileThatComesBackEndsIt() {
+        afterCheck("old", "old");
+        add("old");
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
+    }
+
+    @Test
+    void deletionsDuringTheCheckRaiseNone() {
+        afterCheck("old", "another");
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
+    }
+}
