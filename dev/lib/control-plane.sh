@@ -15,7 +15,9 @@ UNNEEDED_CONTROLLERS="disruption endpoints endpointslice endpointslice-mirroring
 
 control_plane_up() {
   local pki=$STATE/pki config=$STATE/kubeconfig kube=$CACHE_KUBE etcd=http://127.0.0.1:12379
-  local name controllers='*' controller_qps=20 proxy_pause=1s
+  local name controllers='*' controller_qps=20 proxy_pause=1s gates=
+  # With etcd 3.4 and WatchList, the API server ends each watch without a resourceVersion at once.
+  if [[ $("$kube/etcd" --version) == 'etcd Version: 3.4.'* ]]; then gates=WatchList=false; fi
   if [ -n "${LEAN_CONTROL_PLANE:-}" ]; then
     for name in $UNNEEDED_CONTROLLERS; do controllers+=",-$name-controller"; done
     controller_qps=200
@@ -34,7 +36,7 @@ control_plane_up() {
     --kubelet-client-certificate "$pki/kubelet-client.crt" --kubelet-client-key "$pki/kubelet-client.key" \
     --kubelet-preferred-address-types InternalIP --service-account-issuer https://kubernetes.default.svc \
     --service-account-key-file "$pki/sa.pub" --service-account-signing-key-file "$pki/sa.key" \
-    --enable-admission-plugins OwnerReferencesPermissionEnforcement \
+    --enable-admission-plugins OwnerReferencesPermissionEnforcement --feature-gates="$gates" \
     --authorization-mode Node,RBAC --allow-privileged --service-cluster-ip-range "$SERVICE_CIDR" \
     --audit-policy-file "$DEV/manifests/audit-policy.yaml" --audit-log-path "$AUDIT_LOG" --audit-log-maxsize 1024 --profiling=false
   wait_for 120 "the API server" api_ready

@@ -83,6 +83,7 @@ public final class ApiServer {
                 .withApiServerFlags(List.of(
                         // As on OpenShift: setting an owner reference needs permissions.
                         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
+                        "--feature-gates=" + KubeBinaries.featureGates(),
                         "--audit-policy-file=" + policy,
                         "--audit-log-path=" + log,
                         // In megabytes. A mark is a position in the file, so the log must not be rotated.

@@ -128,8 +128,7 @@ class ElectionTest {
         Future<Boolean> acquired = other.waits();
         leader.awaitRenewals(5);
         assertThat(acquired).isNotDone();
-        // The API server can end a watch at any time, and logs it then.
-        assertThat(other.verbs()).containsOnlyOnce("get").isSubsetOf("get", "watch");
+        assertThat(other.verbs()).containsExactly("get");
 
         leader.election.resign();
 

@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,14 @@ final class KubeBinaries {
                             () -> new IllegalStateException("no " + beginning + " in " + folder() + ": run make kube"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** With etcd 3.4 and WatchList, the API server ends each watch without a resourceVersion at once. */
+    static String featureGates() throws IOException {
+        Process etcd = new ProcessBuilder(program("etcd").toString(), "--version").start();
+        try (BufferedReader output = etcd.inputReader()) {
+            return output.lines().anyMatch(line -> line.startsWith("etcd Version: 3.4.")) ? "WatchList=false" : "";
         }
     }
 
