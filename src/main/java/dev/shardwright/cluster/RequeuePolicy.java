@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.HttpSelection;
 import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
@@ -80,7 +81,15 @@ final class RequeuePolicy {
                 || report.plan().problems().stream().anyMatch(p -> p.reason() == ConditionReason.KibanaRestarting)
                 || report.plan().bootstrap().isBeingRecorded()
                 || !report.plan().podsToReload(report.seen()).isEmpty()
-                || isJoining(report);
+                || isJoining(report)
+                || labelsPods(report);
+    }
+
+    /** Other pods can leave the HTTP Service after these have their label. The operator's own write causes no event. */
+    private static boolean labelsPods(ReconcileResult report) {
+        return !HttpSelection.of(report.cluster(), report.seen().pods(), Optional.empty())
+                .label()
+                .isEmpty();
     }
 
     /**

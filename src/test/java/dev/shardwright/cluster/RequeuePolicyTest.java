@@ -100,6 +100,14 @@ class RequeuePolicyTest {
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
+    /** The operator's own write of the label causes no event, and other pods leave the Service only after it. */
+    @Test
+    void podThatJoinsTheHttpServiceRequeues() {
+        Scene scene = Scene.running("all 3 master,data").wantsWith("http: {service: {pools: [all]}}");
+        assertThat(scene.plan().changesNodes()).isFalse();
+        assertThat(after(scene)).contains(Duration.ofSeconds(10));
+    }
+
     /** No event reports that a certificate has become valid. */
     @Test
     void problemRequeuesEveryMinute() {
