@@ -27,7 +27,7 @@ apiVersion: shardwright.dev/v1alpha1
 kind: SnapshotSchedule
 metadata: {name: example}
 spec:
-  repositoryRef: {name: example}
+  template: {spec: {repositoryRef: {name: example}}}
   schedule: "0 2 * * *"
 ---
 apiVersion: shardwright.dev/v1alpha1

@@ -133,7 +133,7 @@ class LogStackTest {
         add("backups");
         assertThat(apply()).contains("snapshotschedule.shardwright.dev/nightly serverside-applied");
         assertThat(get("indexlifecycle/logs", "{.spec}"))
-                .contains("\"requireSnapshot\":{\"scheduleName\":\"nightly\"}")
+                .contains("\"requireSnapshot\":{\"proof\":true,\"scheduleName\":\"nightly\"}")
                 .doesNotContain("allowDeletionWithoutSnapshot");
     }
 

@@ -354,7 +354,7 @@ public enum SnapshotReason implements Reason {
                     Protected,
                     "False",
                     "data could not be read from the repository, and snapshots share files. Retention and IndexLifecycles"
-                            + " delete nothing. The repository has this reason in its condition `Trusted`",
+                            + " delete nothing. The schedule is Stalled, and the repository has this reason in its condition `Trusted`",
                     "see [damaged backups](damaged-backups.md)"),
             row(
                     Restore,
