@@ -140,6 +140,8 @@ class BackupsOutliveApiServerTest extends BackupTest {
         schedule("");
         String old = night(0);
         String newer = night(1);
+        // Otherwise the Snapshot may still look for its snapshot, and report the loss before retention finds it.
+        settle();
         search.change(cluster -> cluster.snapshots.remove(newer));
         patch(SnapshotSchedule.class, "nightly", "{\"spec\": {\"retention\": {\"maxCount\": 1}}}");
         becomes(
