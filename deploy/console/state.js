@@ -30,6 +30,7 @@ const PASSING = new Set([
     'CertificateNotTrusted',
     'ClusterMissing',
     'ClusterNotFormed',
+    'ClusterRestoring',
     'ElasticsearchUnavailable',
     'InUse',
     'IntermediateVersion',

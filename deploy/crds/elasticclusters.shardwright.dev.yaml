@@ -976,6 +976,66 @@ spec:
                     - Image
                     - Platform
                   type: string
+                restoreFrom:
+                  description: "If the cluster forms on empty volumes, it gets the\
+                    \ newest snapshot of this repository before it serves clients.\
+                    \ It has no effect on a cluster that exists, so keep it in Git\
+                    \ from the first day."
+                  properties:
+                    before:
+                      description: "Only snapshots that had ended at this time, for\
+                        \ example 2026-11-22T09:30:00Z. Remove it after the recovery,\
+                        \ or the next one also goes back to this time."
+                      maxLength: 40
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "restoreFrom.before needs date, time and zone,\
+                            \ for example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00"
+                          rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
+                    ifNone:
+                      description: "What happens if the repository has no snapshot\
+                        \ at all. StartEmpty: the cluster starts without data. Wait:\
+                        \ it waits for one. Default: Wait for a read-only repository,\
+                        \ otherwise StartEmpty."
+                      enum:
+                        - StartEmpty
+                        - Wait
+                      type: string
+                    includeSecurity:
+                      description: "true: the users, roles and API keys in the snapshot\
+                        \ are restored (the features security and fleet). Default:\
+                        \ false for a read-only repository, otherwise true."
+                      type: boolean
+                    repositoryRef:
+                      description: A SnapshotRepository of this cluster. No node starts
+                        before it exists.
+                      properties:
+                        name:
+                          description: Name of a SnapshotRepository in this namespace.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                            - message: "this is not a valid name of a Kubernetes object:\
+                                \ use only lower-case letters, digits, - and ."
+                              rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                      required:
+                        - name
+                      type: object
+                    schedule:
+                      description: "Only snapshots that a SnapshotSchedule of this\
+                        \ name has taken, also if it selects some indices. Default:\
+                        \ any snapshot of the whole cluster."
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "this is not a valid name of a Kubernetes object:\
+                            \ use only lower-case letters, digits, - and ."
+                          rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                  required:
+                    - repositoryRef
+                  type: object
                 secureSettings:
                   description: "Secrets whose keys become entries of the Elasticsearch\
                     \ keystore, for example s3.client.default.access_key. With entries,\
@@ -1423,6 +1483,28 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - node
+                recovery:
+                  description: What spec.restoreFrom has done. Absent if the cluster
+                    has formed without it.
+                  properties:
+                    message:
+                      description: "The progress and the time left, or the result."
+                      type: string
+                    restore:
+                      description: Name of the Restore.
+                      type: string
+                    state:
+                      description: "Waiting or Restoring: the Services have no endpoints.\
+                        \ Restored, StartedEmpty or Cancelled: spec.restoreFrom has\
+                        \ no further effect on these volumes."
+                      enum:
+                        - Cancelled
+                        - Restored
+                        - Restoring
+                        - StartedEmpty
+                        - Waiting
+                      type: string
+                  type: object
                 snapshotsRunningSince:
                   description: "Since when snapshots or restores run without a pause\
                     \ (RFC 3339). For 12 hours from then, no node that they need is\

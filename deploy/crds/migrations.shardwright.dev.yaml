@@ -199,6 +199,18 @@ spec:
                     maxLength: 255
                   maxItems: 1000
                   type: array
+                maxBytesPerSec:
+                  description: "How fast each node copies shards during the restore,\
+                    \ for example 200mb, or unlimited. It is the transient setting\
+                    \ indices.recovery.max_bytes_per_sec, unless the cluster has that\
+                    \ already. Default: unlimited for an ElasticCluster without other\
+                    \ data and without a limit of yours, otherwise unchanged."
+                  maxLength: 20
+                  type: string
+                  x-kubernetes-validations:
+                    - message: "maxBytesPerSec must be a whole number with kb, mb\
+                        \ or gb, for example 200mb, or unlimited"
+                      rule: "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')"
                 rename:
                   description: "Other names on the target. Default: the same names."
                   properties:

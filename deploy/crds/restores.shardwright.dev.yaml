@@ -246,6 +246,18 @@ spec:
                     - Keep
                     - Remove
                   type: string
+                maxBytesPerSec:
+                  description: "How fast each node copies shards during the restore,\
+                    \ for example 200mb, or unlimited. It is the transient setting\
+                    \ indices.recovery.max_bytes_per_sec, unless the cluster has that\
+                    \ already. Default: unlimited for an ElasticCluster without other\
+                    \ data and without a limit of yours, otherwise unchanged."
+                  maxLength: 20
+                  type: string
+                  x-kubernetes-validations:
+                    - message: "maxBytesPerSec must be a whole number with kb, mb\
+                        \ or gb, for example 200mb, or unlimited"
+                      rule: "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')"
                 mountedIndices:
                   description: "Indices that were mounted from another snapshot (searchable\
                     \ snapshots). Restore (default): they are mounted again, which\

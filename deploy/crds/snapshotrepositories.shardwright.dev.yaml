@@ -56,10 +56,10 @@ spec:
                 \ it stores snapshots."
               properties:
                 allowSecondWriter:
-                  description: "true: the cluster may write although another cluster\
-                    \ writes to the same storage location, or has done so. Two clusters\
-                    \ that write to one location damage each other's snapshots: set\
-                    \ this only if the other cluster no longer exists. Default false."
+                  description: "Deprecated: use succeeds. true: the cluster writes\
+                    \ although another cluster writes to the same storage location,\
+                    \ or has done so, which can damage all snapshots. It has no effect\
+                    \ on a cluster that has formed with restoreFrom. Default false."
                   type: boolean
                 azure:
                   description: A container of Azure Blob Storage.
@@ -428,6 +428,13 @@ spec:
                     \ 80mb. Settings that have a field of their own are refused."
                   maxProperties: 30
                   type: object
+                succeeds:
+                  description: "UUID of the cluster that has written here last, and\
+                    \ will never run again. This cluster then writes in its place.\
+                    \ The reason SecondWriter has the command. Restore its data first."
+                  maxLength: 64
+                  minLength: 1
+                  type: string
               type: object
               x-kubernetes-validations:
                 - message: "exactly one of clusterRef and external must be set: on\
@@ -549,6 +556,31 @@ spec:
                       description: "UUID in the storage location, if it is known."
                       type: string
                   type: object
+                earlier:
+                  description: The snapshots of other clusters that this one found
+                    before it wrote here.
+                  properties:
+                    count:
+                      description: How many there were.
+                      type: integer
+                    foundBy:
+                      description: UUID of the cluster that has found them.
+                      type: string
+                    newest:
+                      description: When the newest one began (RFC 3339).
+                      type: string
+                    restored:
+                      description: "true: this cluster has restored one of them."
+                      type: boolean
+                    succeeded:
+                      description: "true: this cluster is the successor of that writer.\
+                        \ If it has also restored one of the snapshots, its schedules\
+                        \ take theirs into their retention."
+                      type: boolean
+                    writer:
+                      description: UUID of the cluster that has taken the newest one.
+                      type: string
+                  type: object
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer
@@ -562,6 +594,46 @@ spec:
                   description: The snapshot that was read then. The next check reads
                     it again.
                   type: string
+                recovery:
+                  description: "What it has for spec.restoreFrom, while its cluster\
+                    \ waits for the data."
+                  properties:
+                    alternatives:
+                      description: "The snapshots before it, each with its end."
+                      items:
+                        type: string
+                      type: array
+                    counted:
+                      description: Whether it carries the numbers of its documents.
+                      type: boolean
+                    featureStates:
+                      description: Its features.
+                      items:
+                        type: string
+                      type: array
+                    globalState:
+                      description: Whether it has the global state.
+                      type: boolean
+                    leftOut:
+                      description: Its hidden data streams that the new cluster has
+                        created by itself.
+                      items:
+                        type: string
+                      type: array
+                    message:
+                      description: "Why none fits, or what to know about the choice."
+                      type: string
+                    request:
+                      description: Digest of the cluster UUID and of spec.restoreFrom.
+                      type: string
+                    snapshot:
+                      description: The snapshot to restore. Absent if none fits.
+                      type: string
+                    snapshots:
+                      description: "How many snapshots the repository has, in any\
+                        \ state."
+                      type: integer
+                  type: object
                 registered:
                   description: "Digest of the last registration. When it changes,\
                     \ the repository is registered again."

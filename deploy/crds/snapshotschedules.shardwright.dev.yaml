@@ -483,6 +483,10 @@ spec:
                 inDoubt:
                   description: How many of them are in doubt. Absent if none is.
                   type: integer
+                inheritedFrom:
+                  description: UUID of the lost cluster whose snapshots of this schedule
+                    have become its runs.
+                  type: string
                 kept:
                   description: How many successful snapshots of this schedule exist.
                   type: integer

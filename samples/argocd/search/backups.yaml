@@ -2,9 +2,6 @@ apiVersion: shardwright.dev/v1alpha1
 kind: SnapshotRepository
 metadata:
   name: backups
-  annotations:
-    # When the cluster is healthy.
-    argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterRef: {name: search}
   s3:

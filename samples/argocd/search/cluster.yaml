@@ -7,6 +7,9 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
 spec:
   version: 9.5.3
+  # On empty volumes, the newest snapshot comes back before clients are served.
+  restoreFrom:
+    repositoryRef: {name: backups}
   nodePools:
     - name: all
       replicas: 3

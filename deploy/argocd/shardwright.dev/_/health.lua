@@ -28,6 +28,11 @@ if is("Stalled", "True") then
   return health("Degraded", "Stalled")
 end
 
+-- The repository can be in the next sync wave. It is then Progressing until the data of the cluster is back.
+if obj.kind == "ElasticCluster" and is("Stalled", "False") and conditions.Stalled.reason == "WaitingForRepository" then
+  return health("Healthy", "Stalled")
+end
+
 for _, field in ipairs({"paused", "suspend", "hibernate"}) do
   if obj.spec[field] then
     return {status = "Suspended", message = "spec." .. field .. " is true"}
@@ -67,6 +72,7 @@ end
 local waiting = {
   ClusterMissing = true,
   ClusterNotFormed = true,
+  ClusterRestoring = true,
   InUse = true,
   RepositoryMissing = true,
   RepositoryNotReady = true,

@@ -192,6 +192,13 @@ public enum ConditionReason implements Reason {
             Stalled, "True", "kept volumes hold data, but the volumes of the master nodes are empty", Help.CLAIMS),
     ClusterIdentityChanged(
             Stalled, "True", "Elasticsearch reports another cluster UUID than the recorded one", Help.CLAIMS),
+    RecoveryBlocked(
+            Stalled,
+            "True",
+            "`spec.restoreFrom` cannot bring the data back, so the cluster serves no client",
+            "follow the message. See [if the recovery stops](disaster-recovery.md#if-the-recovery-stops)"),
+    WaitingForRepository(
+            Stalled, "False", "no node starts before the SnapshotRepository of `spec.restoreFrom` exists", "apply it"),
     ElectionPending(Stalled, "False", "it is not known yet whether a master can be elected", "wait a few minutes"),
     CheckingUpgrade(
             Stalled,
@@ -226,6 +233,11 @@ public enum ConditionReason implements Reason {
             "False",
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
             "the message says how many have moved, and what happens next. See [takeover](takeover.md#while-spectakeover-is-set)"),
+    Recovering(
+            Ready,
+            "False",
+            "the cluster has formed on empty volumes, and the data of `spec.restoreFrom` is not back yet",
+            "wait: the message has the progress and the time left"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
             Ready,

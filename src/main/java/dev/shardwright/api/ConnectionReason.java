@@ -12,6 +12,8 @@ public enum ConnectionReason implements ExplainedReason {
     ClusterMissing(
             Later, "the ElasticCluster does not exist in this namespace", "create it, or correct `spec.clusterRef`"),
     ClusterNotFormed(Later, "the ElasticCluster has not formed yet", "see the ElasticCluster"),
+    ClusterRestoring(
+            Urgency.Never, "the ElasticCluster waits for the data of `spec.restoreFrom`", "see the ElasticCluster"),
     ClusterHibernated(
             Requested,
             "the ElasticCluster has `hibernate: true`, so nothing is checked or changed",

@@ -155,7 +155,12 @@ public record ElasticClusterSpec(
         Transport transport,
 
         @JsonPropertyDescription("Set by the command takeover while the nodes of a running cluster move into this one.")
-        Takeover takeover) {
+        Takeover takeover,
+
+        @JsonPropertyDescription(
+                "If the cluster forms on empty volumes, it gets the newest snapshot of this repository before it"
+                        + " serves clients. It has no effect on a cluster that exists, so keep it in Git from the first day.")
+        RestoreFrom restoreFrom) {
 
     /** CEL: whether the pool p has nodes, or gets them from the old owner. */
     static final String HAS_NODES = "(p.replicas > 0 || has(p.autoscaling) || has(self.takeover))";

@@ -62,7 +62,10 @@ public record ElasticClusterStatus(
         @JsonPropertyDescription(
                 "Since when snapshots or restores run without a pause (RFC 3339). For 12 hours from then, no node that"
                         + " they need is stopped, and no pod can be evicted. Absent if none runs.")
-        String snapshotsRunningSince)
+        String snapshotsRunningSince,
+
+        @JsonPropertyDescription("What spec.restoreFrom has done. Absent if the cluster has formed without it.")
+        RecoveryStatus recovery)
         implements HasConditions {
 
     public ElasticClusterStatus {

@@ -50,6 +50,7 @@ public final class ClusterDirectory {
             Optional<String> changing,
             IdentitySupport identities,
             boolean hibernated,
+            RecoveryState recovery,
             Target target) {}
 
     /** The data about a cluster; empty if it does not exist or was not reconciled yet. */

@@ -5,6 +5,7 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentSpecBuilder;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.kubernetes.KibanaNames;
@@ -57,6 +58,11 @@ final class ClusterReferences {
 
     boolean hasLifecycles(ElasticCluster cluster) {
         return !lifecycles.of(cluster).isEmpty();
+    }
+
+    /** The Restores for spec.restoreFrom. */
+    List<Restore> recoveries(ElasticCluster cluster) {
+        return restores.ownedBy(cluster);
     }
 
     boolean hasRunningRestores(ElasticCluster cluster) {

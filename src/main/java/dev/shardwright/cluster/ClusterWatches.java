@@ -146,6 +146,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
                             isHibernated(result),
+                            RecoveryState.of(result),
                             target));
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target(cluster, result, RunningNode.toPoll(result.seen())), mode);

@@ -110,6 +110,7 @@ final class ClusterWiring implements AutoCloseable {
                         directory,
                         settings.reloadSecureSettings()),
                 executor,
+                new ClusterBackups(client, api, references)::follow,
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);
     }

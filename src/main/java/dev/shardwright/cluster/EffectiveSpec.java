@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.spec.QuantityNotation;
+import dev.shardwright.cluster.resources.UserSettings;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Optional;
@@ -44,5 +45,14 @@ public record EffectiveSpec(ElasticCluster cluster) {
         public EffectiveSpec complete(Observation seen) {
             return new EffectiveSpec(identities.withRegion(QuantityNotation.normalize(cluster, seen), seen));
         }
+    }
+
+    /** The value that the user gives a setting in the first pool that has it. */
+    public static Optional<String> setting(ElasticCluster cluster, String name) {
+        return cluster.getSpec().nodePools().stream()
+                .flatMap(pool -> UserSettings.of(cluster, pool).entries().stream())
+                .filter(entry -> entry.name().equals(name))
+                .map(UserSettings.Entry::text)
+                .findFirst();
     }
 }

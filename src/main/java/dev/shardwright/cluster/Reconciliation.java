@@ -1,6 +1,7 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
@@ -12,6 +13,7 @@ import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 /** One reconcile of one cluster, from the observation to the status. The operator and the simulation both run it. */
 public final class Reconciliation {
     static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration WHILE_RECOVERING = Duration.ofSeconds(30);
 
     private final ReconcileSteps steps;
     private final Planning planning;
@@ -52,32 +55,35 @@ public final class Reconciliation {
         }
 
         // Derive the effective spec and the credentials.
-        EffectiveSpec.Draft draft =
-                EffectiveSpec.draft(asked, steps.repositories().apply(asked), found);
+        List<SnapshotRepository> repositories = steps.repositories().apply(asked);
+        EffectiveSpec.Draft draft = EffectiveSpec.draft(asked, repositories, found);
         state.credentials().follow(found.pods());
         Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
         ElasticCluster cluster = draft.complete(seen).cluster();
 
         // Plan.
-        Plan plan = planning.plan(cluster, seen, credentials.problems(), now);
+        List<Problem> known = new ArrayList<>(credentials.problems());
+        RecoveryRule.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
+        Plan plan = planning.plan(cluster, seen, known, now);
 
         // Act.
         List<ApplyFailure> failures = steps.executor().act(cluster, seen, plan, credentials);
 
         // Assess the outcome.
-        ReconcileResult result = state.progress()
-                .follow(new ReconcileResult(
-                        cluster,
-                        seen,
-                        plan,
-                        Autoscaler.decide(cluster, seen, plan, now),
-                        credentials,
-                        failures,
-                        state.polls().of(plan),
-                        state.capacity().of(cluster, seen, plan, now),
-                        state.unready().of(seen, plan, now),
-                        now));
+        ReconcileResult acted = new ReconcileResult(
+                cluster,
+                seen,
+                plan,
+                Autoscaler.decide(cluster, seen, plan, now),
+                credentials,
+                failures,
+                state.polls().of(plan),
+                state.capacity().of(cluster, seen, plan, now),
+                state.unready().of(seen, plan, now),
+                now);
+        ReconcileResult result =
+                state.progress().follow(acted.with(steps.backups().apply(acted)));
 
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
@@ -92,7 +98,17 @@ public final class Reconciliation {
             return result.untilFirstTimeoutCounts();
         }
         Optional<Duration> status = reporting.publish(result, state.statusPace());
-        return Stream.of(state.requeues().after(result), disks.filter(Duration::isPositive), background, status)
+        // The Services open in the reconcile after the one that has recorded the end of the recovery.
+        Optional<Duration> recovery = result.backups()
+                .recovery()
+                .filter(any -> result.awaitsData())
+                .map(next -> next.state().isOpen() ? WHILE_RECOVERING : SOON);
+        return Stream.of(
+                        state.requeues().after(result),
+                        recovery,
+                        disks.filter(Duration::isPositive),
+                        background,
+                        status)
                 .flatMap(Optional::stream)
                 .min(Duration::compareTo);
     }

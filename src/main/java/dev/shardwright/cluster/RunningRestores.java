@@ -4,11 +4,13 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
+import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,13 +27,20 @@ final class RunningRestores {
         source = new InformerEventSource<>(
                 InformerConfigurations.on(Restore.class, ElasticCluster.class, RunningRestores::trim)
                         .withSecondaryToPrimaryMapper(RunningRestores::cluster)
-                        .withOnUpdateFilter((after, before) -> !runsIn(after).equals(runsIn(before)))
+                        .withOnUpdateFilter((after, before) ->
+                                after.recoversCluster() || !runsIn(after).equals(runsIn(before)))
                         .build(),
                 context);
     }
 
     EventSource<?, ElasticCluster> source() {
         return source;
+    }
+
+    List<Restore> ownedBy(ElasticCluster cluster) {
+        return source.getSecondaryResources(cluster).stream()
+                .filter(restore -> restore.recoversCluster() && Ownership.by(cluster, restore))
+                .toList();
     }
 
     boolean anyIn(ElasticCluster cluster) {
@@ -51,7 +60,12 @@ final class RunningRestores {
      * cluster.
      */
     private static Set<ResourceID> cluster(Restore restore) {
-        return Optional.ofNullable(restore.getStatus()).map(RestoreStatus::cluster).stream()
+        return Optional.ofNullable(restore.getStatus())
+                .map(RestoreStatus::cluster)
+                .or(() -> Optional.of(restore)
+                        .filter(Restore::recoversCluster)
+                        .map(own -> own.getSpec().clusterRef().name()))
+                .stream()
                 .map(name -> new ResourceID(name, restore.getMetadata().getNamespace()))
                 .collect(Collectors.toSet());
     }
@@ -59,7 +73,9 @@ final class RunningRestores {
     /** Keeps only the fields that are read here. The status can be large, because it lists every restored index. */
     private static void trim(Restore restore) {
         RestoreStatus status = restore.getStatus();
-        if (status != null) {
+        if (status != null && restore.recoversCluster()) {
+            restore.setStatus(status.toBuilder().record(null).build());
+        } else if (status != null) {
             restore.setStatus(RestoreStatusBuilder.builder()
                     .cluster(status.cluster())
                     .startedAt(status.startedAt())

@@ -3,6 +3,7 @@ package dev.shardwright.connection;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -14,6 +15,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,6 +29,7 @@ public final class ClusterLink implements AutoCloseable {
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final NamedSecrets secrets;
+    private final KubernetesIdentity kubernetes;
 
     /** @param changed called with each resource whose Secrets have changed */
     public ClusterLink(
@@ -34,6 +37,7 @@ public final class ClusterLink implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
+        this.kubernetes = new KubernetesIdentity(client);
         this.secrets = new NamedSecrets(client, changed);
     }
 
@@ -43,12 +47,25 @@ public final class ClusterLink implements AutoCloseable {
                 secrets.of(ResourceID.fromResource(resource), ExternalCluster.secrets(cluster));
         return cluster.clusterRef() == null
                 ? ExternalCluster.find(cluster.external(), named)
-                : state(new ResourceID(
-                        cluster.clusterRef().name(), resource.getMetadata().getNamespace()));
+                : state(id(resource, cluster));
     }
 
     /** The state of an ElasticCluster. */
     public LinkState state(ResourceID cluster) {
+        return state(cluster, false);
+    }
+
+    /** The state for a resource that takes part in a recovery, and so does not wait for its end. */
+    public LinkState stateDuringRecovery(HasMetadata resource, HasCluster cluster) {
+        return cluster.clusterRef() == null ? state(resource, cluster) : state(id(resource, cluster), true);
+    }
+
+    private static ResourceID id(HasMetadata resource, HasCluster cluster) {
+        return new ResourceID(
+                cluster.clusterRef().name(), resource.getMetadata().getNamespace());
+    }
+
+    private LinkState state(ResourceID cluster, boolean recovers) {
         Instant now = clock.instant();
         // The cache can start or stop during the read.
         boolean wasComplete = directory.isComplete();
@@ -63,7 +80,25 @@ public final class ClusterLink implements AutoCloseable {
             directory.requestReconcile(cluster);
         }
         boolean isStarting = first.isEmpty() || now.isBefore(first.get().plus(UNTIL_SEEN));
-        return LinkRule.of(cluster, resource, entry, isStarting);
+        LinkState state = LinkRule.of(cluster, resource, entry, isStarting);
+        return state instanceof LinkState.Usable
+                        && !recovers
+                        && entry.orElseThrow().recovery().isOpen()
+                ? LinkRule.restoring(cluster)
+                : state;
+    }
+
+    /** The ElasticCluster; empty for an external cluster. */
+    public Optional<ElasticCluster> resource(HasMetadata resource, HasCluster cluster) {
+        return cluster.clusterRef() == null ? Optional.empty() : directory.resource(id(resource, cluster));
+    }
+
+    /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. Only one cluster can run there. */
+    public Optional<String> home(HasMetadata resource, HasCluster cluster) {
+        return Optional.ofNullable(cluster.clusterRef())
+                .flatMap(ref -> kubernetes.read().map(uid -> Digest.of(
+                                List.of(uid, resource.getMetadata().getNamespace(), ref.name()))
+                        .substring(0, 20)));
     }
 
     /** What the operator knows about the nodes of the cluster; empty for an external one. */

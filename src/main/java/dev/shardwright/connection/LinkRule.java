@@ -57,6 +57,13 @@ final class LinkRule {
                 "the operator has no nodes or no login for " + name + ": see kubectl describe esc " + id.getName());
     }
 
+    static LinkState restoring(ResourceID id) {
+        return new LinkState.Unusable(
+                ConnectionReason.ClusterRestoring,
+                "ElasticCluster " + id.getName()
+                        + " waits for the data of spec.restoreFrom. This resource continues when it is back");
+    }
+
     private static LinkState hibernated(String name) {
         return new LinkState.Unusable(
                 ConnectionReason.ClusterHibernated,

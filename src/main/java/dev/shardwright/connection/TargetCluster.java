@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.workflow.WaitingException;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -53,6 +54,14 @@ public final class TargetCluster {
             case NO_ENDPOINT, UNREACHABLE, TIMED_OUT, UNAVAILABLE -> ConnectionReason.Unreachable;
             case SERVER_ERROR, UNEXPECTED, MALFORMED -> ConnectionReason.UnexpectedAnswer;
         };
+    }
+
+    /** The answer to a request that the workflow can do without; empty if it fails or is refused. */
+    public <T> Optional<T> attempt(Function<DataApi, Reply<Outcome<T>>> request) {
+        return ask(api -> Reply.answer(
+                request.apply(api) instanceof Reply.Answer<Outcome<T>>(Outcome.Accepted<T>(T value))
+                        ? Optional.of(value)
+                        : Optional.<T>empty()));
     }
 
     /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */

@@ -42,8 +42,8 @@ record KibanaCluster(LinkState link, Optional<KibanaLogin> login, Optional<Kiban
         if (isExternal) {
             return ofLink == ConnectionReason.InvalidSpec ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing;
         }
-        return ofLink == ConnectionReason.ClusterHibernated
-                ? ConnectionReason.ClusterHibernated
+        return ofLink == ConnectionReason.ClusterHibernated || ofLink == ConnectionReason.ClusterRestoring
+                ? (ConnectionReason) ofLink
                 : KibanaReason.WaitingForCluster;
     }
 

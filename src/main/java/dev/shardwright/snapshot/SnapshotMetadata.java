@@ -31,6 +31,12 @@ public final class SnapshotMetadata {
      */
     public static final String SELECTION = Names.GROUP + "/selection";
 
+    /** Identifies the Kubernetes, the namespace and the name of the ElasticCluster that took it. */
+    public static final String HOME = Names.GROUP + "/home";
+
+    /** The numbers of its documents: see CarriedCounts. */
+    public static final String COUNTS = Names.GROUP + "/counts";
+
     /** The name of a run, and the beginning of its UID. */
     private static final Pattern OF_SCHEDULE = Pattern.compile("(.+)-[0-9]{8}-[0-9]{6}-[0-9a-f]{8}");
 
@@ -41,6 +47,16 @@ public final class SnapshotMetadata {
         return Optional.of(OF_SCHEDULE.matcher(snapshot.name()))
                 .filter(Matcher::matches)
                 .map(name -> name.group(1));
+    }
+
+    /** The UUID of the cluster that has taken a snapshot; empty if the operator has not started it. */
+    public static Optional<String> cluster(SnapshotInfo snapshot) {
+        return Optional.ofNullable(snapshot.metadata().get(CLUSTER));
+    }
+
+    /** The name of the Snapshot for a snapshot of the operator, which has a part of the UID in addition. */
+    public static String resourceName(String snapshot) {
+        return snapshot.replaceFirst("-[0-9a-f]{8}$", "");
     }
 
     /** The value of {@link #SELECTION}. */

@@ -1,5 +1,7 @@
 package dev.shardwright.trust;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -47,6 +49,16 @@ public final class RepositoryReadiness {
     /** Why snapshots cannot be taken, restored or deleted; empty if they can. */
     public static Optional<String> blocker(SnapshotRepository repository) {
         return isVerified(repository) ? Optional.empty() : whyNotReady(repository);
+    }
+
+    /** Why snapshots cannot be restored. They can also while the cluster may not write there yet. */
+    public static Optional<String> readBlocker(SnapshotRepository repository) {
+        boolean wasRead = ready(repository)
+                .filter(ready -> ConnectionReason.ClusterRestoring.isOf(ready)
+                        || (SnapshotReason.SecondWriter.isOf(ready)
+                                && EarlierSnapshots.in(repository).isPresent()))
+                .isPresent();
+        return wasRead ? Optional.empty() : blocker(repository);
     }
 
     /** Why nothing may rely on its snapshots; empty if it is ready. */

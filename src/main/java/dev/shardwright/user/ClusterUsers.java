@@ -205,6 +205,13 @@ final class ClusterUsers implements AutoCloseable {
             realm.ifPresent(found -> roles.read(found, reportedAsMissing()));
             Accounts stored = accounts;
             Optional<UserFinding> unsaved = update(stored.trust());
+            if (link instanceof LinkState.Unusable(var reason, var message)
+                    && reason == ConnectionReason.ClusterRestoring) {
+                // The restore replaces all roles and API keys.
+                admitted.forEach(user -> write(
+                        user, UserReport.notReady(UserFinding.waiting(ConnectionReason.ClusterRestoring, message))));
+                return SOON;
+            }
             if (realm.isEmpty()) {
                 if (accounts.keysToEnd().isPresent()) {
                     sweep.cannotRun(

@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.argocd.ArgoCd;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,10 @@ class ArgoCdSyncTest extends OperatorTest {
     @DisplayName("with the real Argo CD, everything stays Synced and no volume is lost")
     void allIsSyncedAndNoVolumeIsLost(String tracking) throws Exception {
         createRepository();
-        try (ArgoCd argo = new ArgoCd(server, Path.of(System.getProperty("argocd.home")), folder, tracking)) {
+        String kubeconfig = server.command(Path.of("x")).environment().get("KUBECONFIG");
+        try (ArgoCd argo = new ArgoCd(
+                server.client(), kubeconfig, KubeBinaries.folder(), server.newNamespace(), folder, tracking)) {
+            argo.startKubernetesControllers();
             // One run installs with kustomize, the other with Helm. Both install the same objects.
             String operator = tracking.equals("label") ? "deploy/chart" : "deploy/manifests";
             argo.create("shardwright", repository, operator, "shardwright-system", "");

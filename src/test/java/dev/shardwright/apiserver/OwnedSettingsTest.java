@@ -291,6 +291,7 @@ class OwnedSettingsTest extends OperatorTest {
                     s.certificates(),
                     s.conditions(),
                     null,
+                    null,
                     null));
             return c;
         });

@@ -17,6 +17,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
@@ -329,7 +330,7 @@ public final class Answer {
                         now.minus(old),
                         new ShardTable(shards),
                         indices,
-                        new ClusterSettings(settings, temporaryAwareness, persistentAwareness),
+                        new ClusterSettings(settings, temporaryAwareness, persistentAwareness, RecoveryRate.DEFAULT),
                         disks,
                         shutdowns,
                         sized,

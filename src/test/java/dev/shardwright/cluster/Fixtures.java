@@ -149,6 +149,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -173,6 +174,7 @@ public final class Fixtures {
                 List.of(),
                 List.of(),
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -193,6 +195,7 @@ public final class Fixtures {
                 sizes,
                 s.certificates(),
                 s.conditions(),
+                null,
                 null,
                 null));
         return cluster;

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Authentication;
@@ -43,6 +44,7 @@ class PausedClusterTest {
                 Optional.empty(),
                 new IdentitySupport("9.5.3", false),
                 false,
+                RecoveryState.NONE,
                 Target.outside(BaseUrl.of("https://es.example.org"), new Authentication.None(), new Trust.Public()));
         LinkState link = LinkRule.of(ResourceID.fromResource(cluster), Optional.of(cluster), Optional.of(entry), false);
         new TargetClusters(endpoint -> new FakeElasticsearch())

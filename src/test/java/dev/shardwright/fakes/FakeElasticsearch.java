@@ -1,6 +1,7 @@
 package dev.shardwright.fakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -13,6 +14,7 @@ import dev.shardwright.elasticsearch.cluster.IndexShards;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
 import dev.shardwright.elasticsearch.index.Document;
@@ -58,6 +60,10 @@ import java.util.stream.Stream;
  * document.
  */
 public class FakeElasticsearch implements DataApi {
+    public boolean runsPolicies = true;
+    public final Map<String, JsonNode> persistentSettings = new TreeMap<>();
+    public final Map<String, JsonNode> transientSettings = new TreeMap<>();
+
     /** The parts of mappings and settings that name synonym sets and inference endpoints, by index. */
     public final Map<String, JsonNode> analysis = new HashMap<>();
 
@@ -792,5 +798,23 @@ public class FakeElasticsearch implements DataApi {
         return Outcome.then(
                 unblocked(names, "index.blocks.read"),
                 done -> all(names, index -> index.newest.map(date -> new NewestDate(index.name, date)).stream()));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value) {
+        transientSettings.compute(key, (any, before) -> value.map(TextNode::new).orElse(null));
+        return Reply.answer(new Outcome.Accepted<>(new Done()));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> runLifecyclePolicies(boolean run) {
+        runsPolicies = run;
+        return Reply.answer(new Outcome.Accepted<>(new Done()));
+    }
+
+    @Override
+    public Reply<Outcome<StoredSettings>> storedSettings() {
+        return Reply.answer(new Outcome.Accepted<>(
+                new StoredSettings(Map.copyOf(persistentSettings), Map.copyOf(transientSettings))));
     }
 }

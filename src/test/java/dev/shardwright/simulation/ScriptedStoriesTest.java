@@ -108,6 +108,7 @@ class ScriptedStoriesTest {
                         s.certificates(),
                         s.conditions(),
                         null,
+                        null,
                         null)));
         return copy;
     }

@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Sends requests to the nodes of an Elasticsearch cluster. */
 public final class Elastic implements AutoCloseable {
     private static final int BULK_SIZE = 5000;
+    private static final int BULK_BYTES = 6_000_000;
 
     private final Supplier<List<Pod>> pods;
     private final Supplier<PodHttp> http;
@@ -128,11 +127,12 @@ public final class Elastic implements AutoCloseable {
 
     /** Indexes the documents that the function returns. The argument of the function is the document id. */
     public void index(String index, int documents, IntFunction<String> document) {
-        for (int from = 0; from < documents; from += BULK_SIZE) {
-            String body = IntStream.range(from, Math.min(documents, from + BULK_SIZE))
-                    .mapToObj(i -> "{\"index\":{\"_id\":\"" + i + "\"}}\n" + document.apply(i) + "\n")
-                    .collect(Collectors.joining());
-            JsonNode answer = send("POST", "/" + index + "/_bulk", body);
+        for (int next = 0; next < documents; ) {
+            StringBuilder body = new StringBuilder();
+            for (int end = Math.min(documents, next + BULK_SIZE); next < end && body.length() < BULK_BYTES; next++) {
+                body.append("{\"index\":{\"_id\":\"" + next + "\"}}\n" + document.apply(next) + "\n");
+            }
+            JsonNode answer = send("POST", "/" + index + "/_bulk", body.toString());
             if (answer.path("errors").asBoolean(true)) {
                 throw new IllegalStateException("bulk request failed: "
                         + answer.findValues("error").stream().findFirst());

@@ -39,18 +39,33 @@ public final class ServiceClient {
 
     /** The same for a cluster of any operator. The image must have bash and curl. */
     public static ServiceClient start(TestNamespace namespace, String image, Access access, String index) {
-        namespace.apply(Template.fill(
-                "parts/service-client.yaml",
-                Map.of(
-                        "IMAGE", image,
-                        "SERVICE", access.service(),
-                        "INDEX", index,
-                        "USER_SECRET", access.userSecret(),
-                        "PASSWORD_KEY", access.passwordKey(),
-                        "CERTIFICATES", access.certificates())));
+        namespace.apply(manifest(image, access, index));
         ServiceClient client = new ServiceClient(namespace);
         client.awaitMoreThan(0);
         return client;
+    }
+
+    /** The pod, for a test that applies it together with its cluster. */
+    public static String manifest(Cluster cluster, String index) {
+        return manifest(AVAILABLE.image(), Access.of(cluster), index);
+    }
+
+    private static String manifest(String image, Access access, String index) {
+        return Template.fill(
+                "parts/service-client.yaml",
+                Map.of(
+                        "IMAGE",
+                        image,
+                        "SERVICE",
+                        access.service(),
+                        "INDEX",
+                        index,
+                        "USER_SECRET",
+                        access.userSecret(),
+                        "PASSWORD_KEY",
+                        access.passwordKey(),
+                        "CERTIFICATES",
+                        access.certificates()));
     }
 
     /** Asserts that it still sends requests, and that none has failed. */

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Fills in the placeholders in files of src/e2e/resources. */
-final class Template {
+public final class Template {
     private static final Path FOLDER = Path.of("src", "e2e", "resources");
 
     private Template() {}
 
     /** The file with its ${...} replaced; $${...} stays as ${...}, for Elasticsearch to replace. */
-    static String fill(String file, Map<String, String> values) {
+    public static String fill(String file, Map<String, String> values) {
         try {
             String text = Files.readString(FOLDER.resolve(file)).replace("$${", "\u0000{");
             for (Map.Entry<String, String> value : values.entrySet()) {

@@ -112,7 +112,6 @@ class DisasterRecoveryTest {
                 .putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
         adoptAndAwaitGreen();
         resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
-        patchRepository("{\"readOnly\": true}");
         assertFindsItsSnapshot(snapshot);
         resources.apply("Restore", "recovery", "snapshotRef: {name: old}\n");
 
@@ -126,16 +125,23 @@ class DisasterRecoveryTest {
     void fromGitAndBucket(TestNamespaces namespaces) {
         String snapshot = startWithSnapshot(namespaces);
 
+        String lost = cluster.uuid();
         namespace.recreate();
-        applyCluster(true);
-        resources.apply(
-                "Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\nverification: None\n");
-        resources.await(Restore.class, "recovery", "Succeeded", "True", "NotVerified", Cluster.FORMATION);
+        applyCluster();
+        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", Cluster.FORMATION);
+        assertThat(resources
+                        .await(ElasticCluster.class, cluster.name(), "Stalled", "False", "ActionRecommended", SOON)
+                        .getMessage())
+                .contains("1 snapshot of another cluster", "a restore comes first");
+        resources.apply("Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\n");
+        resources.await(Restore.class, "recovery", "Succeeded", "True", "Verified", SOON);
         assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
 
+        patchRepository("{\"readOnly\": true}");
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         applySnapshot();
         assertFindsItsSnapshot(snapshot);
-        patchRepository("{\"readOnly\": false, \"allowSecondWriter\": true}");
+        patchRepository("{\"readOnly\": false, \"succeeds\": \"" + lost + "\"}");
         applySchedule();
         awaitScheduledSnapshotAfter(Instant.EPOCH);
     }
@@ -158,7 +164,7 @@ class DisasterRecoveryTest {
     /** Starts the cluster and takes the Snapshot "old". Returns its name in the repository. */
     private String startWithSnapshot(TestNamespaces namespaces) {
         s3 = S3Server.deploy(namespaces.open("bucket")).bucket("backups");
-        applyCluster(false);
+        applyCluster();
         Elastic elastic = cluster.awaitGreen().elastic();
         elastic.send("PUT", "/" + ORDERS, "{\"settings\": {\"number_of_replicas\": 0}}");
         elastic.index(ORDERS, IN_SNAPSHOT);
@@ -166,17 +172,16 @@ class DisasterRecoveryTest {
         return awaitSnapshot();
     }
 
-    private void applyCluster(boolean readOnly) {
+    private void applyCluster() {
         namespace.apply(s3.keys().credentials(KEYS));
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
-                readOnly: %s
                 s3:
                   bucket: backups
                   endpoint: %s
                   pathStyleAccess: true
                   credentials: {type: Static, secretName: %s}
-                """.formatted(readOnly, s3.endpoint(), KEYS));
+                """.formatted(s3.endpoint(), KEYS));
         namespace.apply(SINGLE);
     }
 

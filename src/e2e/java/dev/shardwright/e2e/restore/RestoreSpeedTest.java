@@ -13,6 +13,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Measures the overhead of a Restore: its checks, polling and status updates. */
+/** Compares the time of a Restore, with its checks, polling and status updates, to that of a restore by hand. */
 @EndToEnd
 @Tag(EndToEnd.RATIOS)
 @Tag(EndToEnd.MEASURES)
@@ -58,7 +59,7 @@ class RestoreSpeedTest {
                 fs: {location: %s/speed}
                 """.formatted(SharedFolder.PATH));
         Elastic api = namespace.apply(manifest).awaitGreen().elastic();
-        fill(api, INDICES.getFirst());
+        fill(api, INDICES.getFirst(), BYTES_PER_DOCUMENT);
         copy(api, INDICES.getFirst(), INDICES.subList(1, INDICES.size()));
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         resources.apply("Snapshot", "all", "repositoryRef: {name: backups}\n");
@@ -80,6 +81,56 @@ class RestoreSpeedTest {
         figures.record("restore-200k-seconds", withOperator);
         figures.record("restore-200k-ratio", ratio);
         assertThat(ratio).isLessThanOrEqualTo(MAX_TIME_RATIO);
+    }
+
+    @Test
+    @DisplayName(
+            "2 GB into an empty cluster: a third of the time by hand, and 1.25 times that by hand without the limit")
+    void liftsTheLimit(TestNamespaces namespaces, Operator operator, Figures figures) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("limit");
+        S3Server minio = S3Server.minio(namespace).bucket("backups");
+        namespace.apply(minio.keys().credentials("keys"));
+        Resources resources =
+                new Resources(namespace).apply("SnapshotRepository", "backups", """
+        clusterRef: {name: single}
+        s3: {bucket: backups, endpoint: "%s", region: us-east-1, pathStyleAccess: true, credentials: {type: Static, secretName: keys}}
+        settings: {max_snapshot_bytes_per_sec: 1gb}
+        """.formatted(minio.endpoint()));
+        Elastic api = namespace
+                .apply(ClusterManifest.load("single").putInPool("node", "storage", "{size: 8Gi}"))
+                .awaitGreen()
+                .elastic();
+        fill(api, INDICES.getFirst(), 11 * BYTES_PER_DOCUMENT);
+        copy(api, INDICES.getFirst(), INDICES.subList(1, INDICES.size()));
+        resources.apply("Snapshot", "all", "repositoryRef: {name: backups}\n");
+        resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
+        String taken = resources.get(Snapshot.class, "all").getStatus().snapshot();
+        long bytes = api.get("/_snapshot/backups/" + taken + "/_status")
+                .at("/snapshots/0/stats/total/size_in_bytes")
+                .asLong();
+        figures.record("restore-2gb-bytes", bytes);
+        assertThat(bytes).isGreaterThanOrEqualTo(2_000_000_000L);
+        api.send("DELETE", "/" + String.join(",", INDICES), null);
+
+        withOperator(resources, "warm-up");
+        clear(api);
+        List<Double> withOperator = new ArrayList<>();
+        List<Double> unlimited = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            withOperator.add(withOperator(resources, "round-" + round));
+            clear(api);
+            api.send("PUT", "/_cluster/settings", "{\"persistent\": {\"indices.recovery.max_bytes_per_sec\": 0}}");
+            unlimited.add(byHand(api, taken));
+            clear(api);
+            api.send("PUT", "/_cluster/settings", "{\"persistent\": {\"indices.recovery.max_bytes_per_sec\": null}}");
+        }
+        double limited = byHand(api, taken);
+        figures.record("restore-2gb-seconds", withOperator);
+        figures.record("restore-2gb-seconds-by-hand", limited);
+        figures.record("restore-2gb-seconds-by-hand-unlimited", unlimited);
+        assertThat(Figures.median(withOperator) / limited).isLessThanOrEqualTo(1.0 / 3);
+        assertThat(Figures.median(withOperator) / Figures.median(unlimited)).isLessThanOrEqualTo(1.25);
     }
 
     /** Restores without the operator, with as few requests as possible. */
@@ -127,13 +178,13 @@ class RestoreSpeedTest {
     }
 
     /** Uses random text that compresses poorly, so that copying takes most of the restore time. */
-    private static void fill(Elastic api, String index) {
+    private static void fill(Elastic api, String index, int size) {
         api.send("PUT", "/" + index, """
                 {"settings": {"number_of_shards": 1, "number_of_replicas": 0, "refresh_interval": "7s"},
                  "mappings": {"dynamic": false}}
                 """);
         Random random = new Random(index.hashCode());
-        byte[] bytes = new byte[BYTES_PER_DOCUMENT];
+        byte[] bytes = new byte[size];
         api.index(index, DOCUMENTS_PER_INDEX, i -> {
             random.nextBytes(bytes);
             return "{\"n\":" + i + ",\"text\":\"" + HexFormat.of().formatHex(bytes) + "\"}";

@@ -73,7 +73,12 @@ public record MigrationSpec(
 
         @JsonPropertyDescription("How the application is switched to the target. Default: it is not switched, and"
                 + " the Migration ends after the first copy. To decide later, set cutover.move: Wait.")
-        Cutover cutover) {
+        Cutover cutover,
+
+        @Size(max = 20)
+        @ValidationRule(value = RestoreSpec.RATE, message = RestoreSpec.RATE_MESSAGE)
+        @JsonPropertyDescription(RestoreSpec.RATE_DESCRIPTION)
+        String maxBytesPerSec) {
 
     public MigrationSpec {
         indices = Copies.of(indices);

@@ -44,4 +44,13 @@ public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implemen
     public boolean hasFinished() {
         return getStatus() != null && getStatus().finishedAt() != null;
     }
+
+    /** Whether an ElasticCluster has created it for spec.restoreFrom. */
+    public boolean recoversCluster() {
+        return getSpec() != null
+                && getSpec().clusterRef() != null
+                && getMetadata().getName().startsWith(getSpec().clusterRef().name() + "-recovery-")
+                && getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> "ElasticCluster".equals(owner.getKind()));
+    }
 }

@@ -135,7 +135,18 @@ public record RestoreSpec(
 
         @JsonPropertyDescription("true: runs only the checks, writes their result to status.preflight, and restores"
                 + " nothing. Default false.")
-        Boolean dryRun) {
+        Boolean dryRun,
+
+        @Size(max = 20) @ValidationRule(value = RATE, message = RATE_MESSAGE) @JsonPropertyDescription(RATE_DESCRIPTION)
+        String maxBytesPerSec) {
+
+    static final String RATE = "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')";
+    static final String RATE_MESSAGE =
+            "maxBytesPerSec must be a whole number with kb, mb or gb, for example 200mb, or unlimited";
+    static final String RATE_DESCRIPTION =
+            "How fast each node copies shards during the restore, for example 200mb, or unlimited. It is the"
+                    + " transient setting indices.recovery.max_bytes_per_sec, unless the cluster has that already. Default:"
+                    + " unlimited for an ElasticCluster without other data and without a limit of yours, otherwise unchanged.";
 
     public RestoreSpec {
         indices = Copies.of(indices);
@@ -191,7 +202,8 @@ public record RestoreSpec(
                 conflict,
                 verification,
                 compareWith,
-                dryRun);
+                dryRun,
+                null);
     }
 
     /** The snapshots from which the newest is chosen. */
@@ -203,13 +215,14 @@ public record RestoreSpec(
             String scheduleName,
 
             @Size(max = 40)
-            @ValidationRule(
-                    value =
-                            "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')",
-                    message =
-                            "latest.before needs date, time and zone, for example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00")
+            @ValidationRule(value = Latest.TIME, message = "latest.before" + Latest.TIME_MESSAGE)
             @JsonPropertyDescription("Only snapshots that had ended at this time, for example 2026-11-22T09:30:00Z.")
-            String before) {}
+            String before) {
+        public static final String TIME =
+                "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')";
+        public static final String TIME_MESSAGE =
+                " needs date, time and zone, for example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00";
+    }
 
     /** A running cluster whose documents are counted. */
     @ValidationRule(

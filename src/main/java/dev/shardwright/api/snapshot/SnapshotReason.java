@@ -107,8 +107,7 @@ public enum SnapshotReason implements Reason {
             Repository,
             "False",
             "another resource, or another cluster, writes to the same storage location",
-            "make the repository read-only on all clusters except one. If the other cluster no longer exists, set"
-                    + " allowSecondWriter: true"),
+            "make the repository read-only on all clusters except one. If the other cluster is lost, restore its data, then [confirm the succession](disaster-recovery.md#in-another-place)"),
     MissingPlugin(
             AtOnce,
             Repository,

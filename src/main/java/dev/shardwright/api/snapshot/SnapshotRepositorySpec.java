@@ -81,10 +81,17 @@ public record SnapshotRepositorySpec(
                 + " refused.")
         Map<String, String> settings,
 
-        @JsonPropertyDescription("true: the cluster may write although another cluster writes to the same storage"
-                + " location, or has done so. Two clusters that write to one location damage each other's"
-                + " snapshots: set this only if the other cluster no longer exists. Default false.")
+        @JsonPropertyDescription(
+                "Deprecated: use succeeds. true: the cluster writes although another cluster writes to the same"
+                        + " storage location, or has done so, which can damage all snapshots. It has no effect on a cluster"
+                        + " that has formed with restoreFrom. Default false.")
         Boolean allowSecondWriter,
+
+        @Size(min = 1, max = 64)
+        @JsonPropertyDescription(
+                "UUID of the cluster that has written here last, and will never run again. This cluster then"
+                        + " writes in its place. The reason SecondWriter has the command. Restore its data first.")
+        String succeeds,
 
         @Default("Retain")
         @JsonPropertyDescription(
@@ -114,7 +121,19 @@ public record SnapshotRepositorySpec(
             Map<String, String> settings,
             Boolean allowSecondWriter,
             RepositoryDeletion deletionPolicy) {
-        this(clusterRef, external, name, s3, fs, null, null, readOnly, settings, allowSecondWriter, deletionPolicy);
+        this(
+                clusterRef,
+                external,
+                name,
+                s3,
+                fs,
+                null,
+                null,
+                readOnly,
+                settings,
+                allowSecondWriter,
+                null,
+                deletionPolicy);
     }
 
     /** What happens to the registration in Elasticsearch when the resource is deleted. Snapshots are always kept. */

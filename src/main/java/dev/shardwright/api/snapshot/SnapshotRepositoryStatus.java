@@ -56,6 +56,12 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("The resource after whose failure the repository is checked again.")
         String checkRequestedBy,
 
+        @JsonPropertyDescription("The snapshots of other clusters that this one found before it wrote here.")
+        EarlierSnapshots earlier,
+
+        @JsonPropertyDescription("What it has for spec.restoreFrom, while its cluster waits for the data.")
+        RecoveryChoice recovery,
+
         @JsonPropertyDescription(
                 "Ready: registered, verified by every node of the cluster, and its snapshots can be read."
                         + " Trusted: False while all its snapshots are in doubt, otherwise absent."

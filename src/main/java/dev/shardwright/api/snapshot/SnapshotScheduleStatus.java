@@ -52,6 +52,9 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("The newest drill whose restored indices are deleted.")
         String clearedDrill,
 
+        @JsonPropertyDescription("UUID of the lost cluster whose snapshots of this schedule have become its runs.")
+        String inheritedFrom,
+
         @JsonPropertyDescription("When the next run is due (RFC 3339). Absent while suspended.")
         String nextRun,
 

@@ -5,6 +5,7 @@ import dev.shardwright.api.SecretRef;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.nodes.PoolTarget;
 import dev.shardwright.cluster.resources.ChildObject.Writer;
@@ -93,7 +94,7 @@ public final class PlanExecutor {
         }
         Trials trials = podsCanStart ? plan.trials() : plan.trials().withoutSteps();
         failures.addAll(actions.runTrials(cluster, seen, trials, pools));
-        failures.addAll(services.write(cluster, seen));
+        failures.addAll(services.write(cluster, seen, AwaitedData.isMissing(cluster, seen, plan.bootstrap())));
         followSpec(failures, cluster, Writer.AfterPods);
         failures.addAll(budgets.write(cluster, seen, plan));
         boolean stale = failures.stream().anyMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache);

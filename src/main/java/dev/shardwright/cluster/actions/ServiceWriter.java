@@ -30,15 +30,21 @@ final class ServiceWriter {
         this.actions = actions;
     }
 
-    List<ApplyFailure> write(ElasticCluster cluster, Observation seen) {
+    /** @param isClosed whether the Services must have no endpoints */
+    List<ApplyFailure> write(ElasticCluster cluster, Observation seen, boolean isClosed) {
         String name = cluster.getMetadata().getName();
         List<ApplyFailure> failures = new ArrayList<>();
         boolean allNodes = selection(cluster, seen).allNodes();
         Supplier<Service> http = () -> allNodes ? Services.httpOfAllNodes(cluster) : Services.http(cluster);
-        apply(cluster, Names.httpService(name), allNodes, http).ifPresent(failures::add);
+        apply(cluster, Names.httpService(name), allNodes, isClosed, http).ifPresent(failures::add);
         for (NodePool pool : cluster.getSpec().nodePools()) {
             if (pool.service() != null) {
-                apply(cluster, Names.poolService(name, pool.name()), pool.name(), () -> Services.pool(cluster, pool))
+                apply(
+                                cluster,
+                                Names.poolService(name, pool.name()),
+                                pool.name(),
+                                isClosed,
+                                () -> Services.pool(cluster, pool))
                         .ifPresent(failures::add);
             }
         }
@@ -77,9 +83,16 @@ final class ServiceWriter {
                 .equals(service.getMetadata().getName());
     }
 
-    private Optional<ApplyFailure> apply(ElasticCluster cluster, String name, Object input, Supplier<Service> make) {
+    private Optional<ApplyFailure> apply(
+            ElasticCluster cluster, String name, Object input, boolean isClosed, Supplier<Service> make) {
         OwnerSpec origin = OwnerSpec.of(cluster);
         return applier.apply(
-                cluster, new DesiredObject<>(Service.class, origin.namespace(), name, List.of(origin, input), make));
+                cluster,
+                new DesiredObject<>(
+                        Service.class,
+                        origin.namespace(),
+                        name,
+                        List.of(origin, input, isClosed),
+                        isClosed ? () -> Services.closed(make.get()) : make));
     }
 }

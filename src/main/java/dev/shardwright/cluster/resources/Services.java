@@ -67,6 +67,15 @@ public final class Services {
                 httpPort(cluster));
     }
 
+    /** The same Service without endpoints: no pod has this label. */
+    public static Service closed(Service service) {
+        return new ServiceBuilder(service)
+                .editSpec()
+                .addToSelector(Names.GROUP + "/restored", "true")
+                .endSpec()
+                .build();
+    }
+
     /** What the spec says about each Service for clients, by its name. That of the cluster is the first. */
     public static Map<String, HttpService> forClients(ElasticCluster cluster) {
         String name = cluster.getMetadata().getName();

@@ -83,6 +83,7 @@ final class Progress {
     static boolean isUnderWay(ReconcileResult report) {
         SnapshotRules.Hold snapshots = report.plan().snapshots();
         return hasReplacement(report, VolumeReplacement.Phase.DELAY)
+                || (report.awaitsData() && report.hasSettledNodes())
                 || isBlocked(report, Set.of(NodeRule.SnapshotRunning))
                 || (snapshots.hibernation().isPresent() && snapshots.since().isPresent())
                 || report.facts()

@@ -49,6 +49,12 @@ final class ReadyCondition {
         if (facts.isEmpty()) {
             return withoutAnswer(report);
         }
+        if (report.awaitsData()) {
+            return condition(
+                    report,
+                    ConditionReason.Recovering,
+                    ConditionMessages.withMissing(report, report.backups().progress()));
+        }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());
         }

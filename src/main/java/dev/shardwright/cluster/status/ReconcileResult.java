@@ -12,6 +12,7 @@ import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.checks.FailedStep;
 import dev.shardwright.cluster.plan.checks.MasterMajority;
@@ -58,6 +59,7 @@ public record ReconcileResult(
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
         Optional<Instant> lastProgress,
+        BackupReport backups,
         Instant now) {
 
     /** Later ends of certificates are left to a later reconcile: a requeue replaces the hourly one. */
@@ -86,6 +88,7 @@ public record ReconcileResult(
                 capacity,
                 unreadySince,
                 Optional.empty(),
+                BackupReport.NONE,
                 now);
     }
 
@@ -101,8 +104,49 @@ public record ReconcileResult(
                 capacity,
                 unreadySince,
                 Optional.of(last),
+                backups,
                 now);
     }
+
+    public ReconcileResult with(BackupReport report) {
+        return new ReconcileResult(
+                cluster,
+                seen,
+                plan,
+                sizes,
+                credentials,
+                failures,
+                pollMode,
+                capacity,
+                unreadySince,
+                lastProgress,
+                report,
+                now);
+    }
+
+    /** Whether the Services have no endpoints, because the data of spec.restoreFrom is not back. */
+    public boolean awaitsData() {
+        return AwaitedData.isMissing(cluster, seen, plan.bootstrap());
+    }
+
+    /** Whether all nodes are in the cluster, and none must be restarted. */
+    public boolean hasSettledNodes() {
+        return plan.bootstrap().uuid().isPresent()
+                && facts().isPresent()
+                && missing().isEmpty()
+                && plan.nodes().stream().allMatch(NodePlan::isDone);
+    }
+
+    /** Whether only a user can give the cluster a master again. */
+    public boolean hasLostMasters() {
+        return doubt().filter(MasterMajority::certain).isPresent()
+                || plan.bootstrap()
+                        .problem()
+                        .filter(problem -> problem.reason() == ConditionReason.MastersClaimsMissing
+                                || problem.reason() == ConditionReason.DataWithoutMasters)
+                        .isPresent();
+    }
+
     /**
      * Whether this reconcile has less information than the status already shows, because the operator has just started
      * and Elasticsearch has not answered yet.

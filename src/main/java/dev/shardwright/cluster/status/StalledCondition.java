@@ -56,7 +56,12 @@ final class StalledCondition {
                 .or(() -> KubernetesWaits.pending(report))
                 .or(() -> advice(report))
                 .orElseGet(() -> new Problem(ConditionReason.NoActionNeeded, "no action needed"));
-        return ClusterConditions.of(report, ConditionType.Stalled, first.reason(), first.message());
+        return ClusterConditions.of(
+                report,
+                ConditionType.Stalled,
+                first.reason(),
+                first.message()
+                        + report.backups().newest().map(text -> ". " + text).orElse(""));
     }
 
     /** The first problem that is known without the time of the last progress. */
@@ -87,6 +92,9 @@ final class StalledCondition {
             return problem(
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
+        }
+        if (report.backups().problem().isPresent()) {
+            return report.backups().problem();
         }
         Optional<Problem> failedTrial =
                 TrialReport.failure(report.plan().trials().toStatus());
@@ -178,6 +186,7 @@ final class StalledCondition {
     private static Optional<Problem> advice(ReconcileResult report) {
         boolean staysRed = ConditionReason.HealthRed.isOf(ReadyCondition.of(report)) && !Progress.isUnderWay(report);
         return Stream.of(
+                        report.backups().advice(),
                         report.credentials().warnings().stream()
                                 .findFirst()
                                 .map(warning -> "see the condition CredentialsValid: " + warning.reason()),

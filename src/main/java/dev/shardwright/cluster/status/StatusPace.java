@@ -48,6 +48,7 @@ public final class StatusPace {
                 status.clusterUUID(),
                 status.bootstrap(),
                 status.lastRestart(),
+                status.recovery() == null ? null : status.recovery().state(),
                 status.trials().stream()
                         .filter(trial -> trial.state() == TrialStatus.State.Skipped)
                         .toList(),

@@ -72,7 +72,8 @@ public final class StatusReport {
                 conditions(report, stalled),
                 LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
                         .orElse(null),
-                report.plan().snapshots().since().map(Timestamps::text).orElse(null));
+                report.plan().snapshots().since().map(Timestamps::text).orElse(null),
+                report.backups().recovery().orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
@@ -196,6 +197,10 @@ public final class StatusReport {
                 return reconciling(
                         report, ConditionReason.ChangesPending, "spec.hibernate is true: the pods are being stopped");
             }
+            if (report.awaitsData()) {
+                return reconciling(
+                        report, ConditionReason.ChangesPending, report.backups().progress());
+            }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
                 return reconciling(report, ConditionReason.ChangesPending, volumes.get());
@@ -243,7 +248,7 @@ public final class StatusReport {
         if (report.plan().paused()) {
             return Optional.of("spec.paused must be set to false");
         }
-        if (stalled.getStatus().equals("True")) {
+        if (stalled.getStatus().equals("True") || ConditionReason.WaitingForRepository.isOf(stalled)) {
             return Optional.of(stalled.getReason() + ": " + stalled.getMessage());
         }
         if (!report.failures().isEmpty()) {
@@ -271,6 +276,9 @@ public final class StatusReport {
                 .min(Comparator.comparing(n -> !NodeRule.SnapshotRunning.name().equals(n.blockedBy())))
                 .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message())
                 .or(() -> report.plan().snapshots().hibernation())
-                .or(() -> changingVolumes(report));
+                .or(() -> changingVolumes(report))
+                .or(() -> report.awaitsData()
+                        ? Optional.of(report.backups().progress())
+                        : report.backups().advice());
     }
 }

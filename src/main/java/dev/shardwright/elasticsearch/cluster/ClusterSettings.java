@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
  * @param persistentAwareness those in the persistent settings, also if the transient ones replace them
  */
 public record ClusterSettings(
-        Map<String, String> allocation, List<String> temporaryAwareness, List<String> persistentAwareness) {
+        Map<String, String> allocation,
+        List<String> temporaryAwareness,
+        List<String> persistentAwareness,
+        RecoveryRate recoveryRate) {
     public static final String PREFIX = "cluster.routing.allocation.";
 
     /**
@@ -43,7 +46,7 @@ public record ClusterSettings(
 
     /** Settings whose awareness attributes, if there are any, come from elasticsearch.yml. */
     public ClusterSettings(Map<String, String> allocation) {
-        this(allocation, List.of(), List.of());
+        this(allocation, List.of(), List.of(), RecoveryRate.DEFAULT);
     }
 
     /** The awareness attributes that are in force. */
@@ -87,7 +90,7 @@ public record ClusterSettings(
                 .toList();
     }
 
-    private static Optional<Long> bytes(String text) {
+    static Optional<Long> bytes(String text) {
         return Optional.of(SIZE.matcher(text.toLowerCase(Locale.ROOT)))
                 .filter(Matcher::matches)
                 .map(size -> (long) (Double.parseDouble(size.group(1))

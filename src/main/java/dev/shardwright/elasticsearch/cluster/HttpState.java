@@ -27,7 +27,8 @@ interface HttpState extends StateApi {
      * empty.
      */
     String SETTINGS = "/_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
-            + "&filter_path=persistent,transient,defaults.cluster%5C.routing%5C.allocation%5C.*";
+            + "&filter_path=persistent,transient,defaults.cluster%5C.routing%5C.allocation%5C.*"
+            + ",defaults.indices%5C.recovery%5C.max_bytes_per_sec";
 
     <T> Reply<T> ask(Request<T> request);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The settings of a cluster. */
 public record SettingsJson(
@@ -27,7 +28,12 @@ public record SettingsJson(
         allocation.putAll(persistent.below(ClusterSettings.PREFIX));
         allocation.putAll(temporary.below(ClusterSettings.PREFIX));
         require(allocation.containsKey("enable"), "the defaults are incomplete"); // it has one in every version
-        return new ClusterSettings(allocation, awareness(temporary), awareness(persistent));
+        RecoveryRate rate = Stream.of(temporary, persistent, defaults)
+                .flatMap(section -> section.value(RecoveryRate.SETTING).stream())
+                .findFirst()
+                .map(RecoveryRate::new)
+                .orElse(RecoveryRate.DEFAULT);
+        return new ClusterSettings(allocation, awareness(temporary), awareness(persistent), rate);
     }
 
     private static List<String> awareness(FlatSettings section) {

@@ -1,6 +1,9 @@
 package dev.shardwright.elasticsearch.data;
 
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.content.ContentApi;
+import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.elasticsearch.definition.DefinitionApi;
 import dev.shardwright.elasticsearch.index.IndexApi;
 import dev.shardwright.elasticsearch.index.LifecycleApi;
@@ -15,6 +18,11 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi {
 
     /** The requests of a ClusterContent, on the same connection. */
     ContentApi contentApi();
+
+    /** The cluster settings that were set by the API. */
+    default Reply<Outcome<StoredSettings>> storedSettings() {
+        return contentApi().clusterSettings();
+    }
 
     /** A client that keeps its connections open between requests. */
     interface Connection extends DataApi, AutoCloseable {

@@ -280,6 +280,26 @@ public interface HttpSnapshots extends SnapshotApi {
                 || (answer.snapshot() != null && answer.snapshot().indices().isEmpty());
     }
 
+    @Override
+    default Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putObject("transient").put(key, value.orElse(null));
+        return client().askRefusable(
+                        Kind.SLOW, Request.put("/_cluster/settings?master_timeout=20s&timeout=20s", body), key);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> runLifecyclePolicies(boolean run) {
+        Request<Done> request = Request.confirmed(
+                SERVER_TIMEOUTS,
+                es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged());
+        return client().askRefusable(
+                        Kind.SLOW,
+                        request.accepting(error -> error.status() == 400 || error.status() == 405
+                                ? Optional.of(new Done())
+                                : Optional.empty()));
+    }
+
     /** Other templates can have large mappings. If no name matches, the server answers 404 with an empty list. */
     @Override
     default Reply<Outcome<Map<String, String>>> marks() {

@@ -69,6 +69,12 @@ public interface SnapshotApi {
     /** Starts a restore, and does not wait for its end. Nothing is restored unless all of it can start. */
     Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
 
+    /** Sets a transient cluster setting, or resets it. */
+    Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value);
+
+    /** Starts or stops ILM, if the server has it. */
+    Reply<Outcome<Done>> runLifecyclePolicies(boolean run);
+
     /** The texts that {@link #putMark} has stored, by name. */
     Reply<Outcome<Map<String, String>>> marks();
 

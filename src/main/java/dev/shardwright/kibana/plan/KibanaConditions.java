@@ -112,7 +112,10 @@ public record KibanaConditions(
     }
 
     private Optional<Instant> since() {
-        return work().map(work -> WaitRule.since(kibana, work, rollout, now));
+        // The cluster reports a recovery that makes no progress.
+        boolean isRestoring = noAnswer.filter(why -> why.reason() == ConnectionReason.ClusterRestoring)
+                .isPresent();
+        return work().filter(work -> !isRestoring).map(work -> WaitRule.since(kibana, work, rollout, now));
     }
 
     private Optional<KibanaFinding> longWait() {

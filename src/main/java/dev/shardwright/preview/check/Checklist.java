@@ -7,6 +7,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.resources.Heap;
 import dev.shardwright.kubernetes.Quantities;
@@ -53,6 +54,14 @@ public enum Checklist {
     NoDrill(cluster(
             Checklist::lacksDrill,
             "no SnapshotSchedule of this cluster has spec.drill, so nothing shows that a backup can be restored")),
+    NoRestoreFrom(cluster(
+            (cluster, all) -> cluster.getSpec().restoreFrom() == null
+                    && !schedules(cluster, all).isEmpty(),
+            "spec.restoreFrom: after the loss of its volumes, the cluster would come back empty. Name its repository")),
+    SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
+                    && repository.getSpec().allowSecondWriter()
+            ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
+            : List.of()),
     DeletionWithoutSnapshot((resource, all) -> deletionWithoutSnapshot(resource)),
     DeletionWithoutProof((resource, all) -> deletionWithoutProof(resource)),
     NoTls(spec(
@@ -70,6 +79,7 @@ public enum Checklist {
     NoAlerts,
     NoCopyOfAuthority,
     NoCopyOfKibanaKeys,
+    NoCopyOfSecrets,
     NoAdmissionPolicy;
 
     private static final long MEBIBYTE = 1 << 20;

@@ -64,4 +64,9 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
     public RepositoryStatuses repositoryStatuses() {
         return RepositoryStatuses.of(client);
     }
+
+    @Override
+    public Optional<String> home(Snapshot snapshot) {
+        return repository(snapshot).flatMap(repository -> link.home(snapshot, repository.getSpec()));
+    }
 }

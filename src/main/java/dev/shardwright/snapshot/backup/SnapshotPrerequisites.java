@@ -45,7 +45,8 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
                     "SnapshotRepository " + repository.getMetadata().getName()
                             + " is read-only: use one that is not read-only");
         }
-        Optional<String> blocker = RepositoryReadiness.blocker(repository);
+        Optional<String> blocker =
+                writable ? RepositoryReadiness.blocker(repository) : RepositoryReadiness.readBlocker(repository);
         if (blocker.isPresent()) {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
         }

@@ -18,6 +18,9 @@ interface SnapshotReferences {
     /** The UUID of the cluster; empty if it is not known. */
     Optional<String> clusterUuid(Snapshot snapshot);
 
+    /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. */
+    Optional<String> home(Snapshot snapshot);
+
     /** The change of the cluster's nodes that would disturb a snapshot; empty if there is none. */
     Optional<String> changing(Snapshot snapshot);
 

@@ -18,6 +18,7 @@ import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.steps.Progress;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.Mount;
@@ -26,8 +27,10 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Creates the status of a Snapshot. */
 final class SnapshotReport {
@@ -147,8 +150,12 @@ final class SnapshotReport {
     }
 
     private SnapshotStatus succeeded(SnapshotInfo info, Counts counts) {
+        Set<String> carried = new HashSet<>();
+        if (counts.wereLost()) {
+            CarriedCounts.in(info).forEach(group -> carried.addAll(group.indices()));
+        }
         List<String> uncounted = counts.indices().entrySet().stream()
-                .filter(e -> !e.getValue().isCounted())
+                .filter(e -> !e.getValue().isCounted() && !carried.contains(e.getKey()))
                 .map(e -> e.getKey() + " (" + shortened(e.getValue().uncounted()) + ")")
                 .toList();
         String message = info.indices().size() + " indices with "

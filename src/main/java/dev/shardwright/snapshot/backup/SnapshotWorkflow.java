@@ -10,7 +10,6 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
@@ -23,6 +22,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.steps.Progress;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.MemberNames;
@@ -248,11 +248,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     private Optional<SnapshotProgress> progress() {
         String repository = repository();
-        return cluster.ask(api -> Reply.answer(
-                api.progress(repository, status().snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
-                    case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) -> progress;
-                    case Outcome.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
-                })));
+        return cluster.attempt(api -> api.progress(repository, status().snapshot()))
+                .flatMap(progress -> progress);
     }
 
     /** The snapshot was not started, and its indices must be selected again. */
@@ -286,6 +283,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 .flatMap(streams ->
                         MemberNames.exceptions(streams, counts.indices().keySet()))
                 .ifPresent(text -> marks.put(SnapshotMetadata.MEMBERS, text));
+        references.home(run.resource()).ifPresent(home -> marks.put(SnapshotMetadata.HOME, home));
+        CarriedCounts.text(counts, marks).ifPresent(text -> marks.put(SnapshotMetadata.COUNTS, text));
         return new NewSnapshot(
                 counts.names(),
                 spec.ignoreUnavailable(),

@@ -85,6 +85,7 @@ record ChildResources(Migration migration) {
                 .rename(spec().rename())
                 .includeAliases(true)
                 .indexSettings(spec().indexSettings())
+                .maxBytesPerSec(spec().maxBytesPerSec())
                 .ignoreIndexSettings(Stream.concat(
                                 IgnoredSettings.of(spec()).patterns().stream(),
                                 round == FIRST ? Stream.empty() : Stream.of(BLOCK))

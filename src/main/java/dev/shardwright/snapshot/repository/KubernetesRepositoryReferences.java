@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.repository;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.repository.ClientCredentials;
@@ -48,7 +49,19 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
 
     @Override
     public LinkState cluster(SnapshotRepository repository) {
-        return link.state(repository, repository.getSpec());
+        return link.stateDuringRecovery(repository, repository.getSpec());
+    }
+
+    @Override
+    public RecoveryState recovery(SnapshotRepository repository) {
+        return link.entry(repository, repository.getSpec())
+                .map(ClusterDirectory.Entry::recovery)
+                .orElse(RecoveryState.NONE);
+    }
+
+    @Override
+    public Optional<String> home(SnapshotRepository repository) {
+        return link.home(repository, repository.getSpec());
     }
 
     @Override

@@ -2,24 +2,21 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Finds other writers to the same storage location. Two clusters that write there damage each other's snapshots. */
 final class RepositoryConflicts {
     private static final String ADVICE =
-            " To fix: set readOnly: true on one of the two clusters; or, if the other cluster no longer exists, set"
-                    + " allowSecondWriter: true";
+            " To fix: set readOnly: true on one of the two clusters; or, if the other cluster no longer exists, delete"
+                    + " its SnapshotRepository";
 
     private static final Comparator<SnapshotRepository> AGE = Comparator.<SnapshotRepository, Instant>comparing(
                     Timestamps::created)
@@ -79,21 +76,6 @@ final class RepositoryConflicts {
     }
 
     /**
-     * Another cluster that has written snapshots there. It is recognized by the cluster UUID in the metadata of the
-     * snapshots.
-     */
-    static Optional<String> snapshotOfOtherCluster(List<SnapshotInfo> snapshots, String clusterUuid) {
-        return snapshots.stream()
-                .filter(s -> s.metadata().containsKey(SnapshotMetadata.CLUSTER))
-                .filter(s -> !s.metadata().get(SnapshotMetadata.CLUSTER).equals(clusterUuid))
-                .findFirst()
-                .map(s -> "snapshot " + s.name() + " in this storage location was taken by another cluster ("
-                        + s.metadata().get(SnapshotMetadata.CLUSTER)
-                        + "), and two writers damage each other's snapshots. The"
-                        + " repository is registered read-only until this is resolved." + ADVICE);
-    }
-
-    /**
      * Whether another SnapshotRepository is used for this decision. Every user can write any bucket into a resource in
      * their own namespace. So a resource in another namespace is only used if its cluster has verified the repository
      * with the current spec.
@@ -112,7 +94,6 @@ final class RepositoryConflicts {
     /** Whether it has never written, because it is a second writer itself. Resources that are put back have new ages. */
     private static boolean isRefused(SnapshotRepository repository) {
         return !wasVerified(repository)
-                && RepositoryPrerequisites.mustBeOnlyWriter(repository)
                 && Conditions.find(repository, RepositoryReport.READY)
                         .filter(SnapshotReason.SecondWriter::isOf)
                         .filter(c -> repository.getMetadata().getGeneration().equals(c.getObservedGeneration()))

@@ -60,7 +60,9 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     }
 
     private void requireOnly(Writer writer) {
-        if (mustBeOnlyWriter(repository)) {
+        // A recovery only reads.
+        if (mustBeOnlyWriter()
+                && references.recovery(repository).awaited(repository).isEmpty()) {
             require(
                     SnapshotReason.SecondWriter,
                     RepositoryConflicts.other(repository, writer, references.near(writer), references::credentials));
@@ -68,8 +70,10 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     }
 
     /** Whether no other cluster may write to the storage location. */
-    static boolean mustBeOnlyWriter(SnapshotRepository repository) {
-        return !repository.getSpec().readOnly() && !repository.getSpec().allowSecondWriter();
+    boolean mustBeOnlyWriter() {
+        return !repository.getSpec().readOnly()
+                && (!repository.getSpec().allowSecondWriter()
+                        || references.recovery(repository).from().isPresent());
     }
 
     /** The operator adds credentials only to the keystores of ElasticClusters. */

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.LinkState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -16,6 +17,11 @@ interface RepositoryReferences {
 
     /** The UUID of the cluster; empty if it is not known. */
     Optional<String> clusterUuid(SnapshotRepository repository);
+
+    RecoveryState recovery(SnapshotRepository repository);
+
+    /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. */
+    Optional<String> home(SnapshotRepository repository);
 
     /** The names of the nodes that must verify the repository; empty if they are not known. */
     Set<String> members(SnapshotRepository repository);

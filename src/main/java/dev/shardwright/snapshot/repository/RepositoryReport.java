@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -32,6 +33,10 @@ import java.util.Set;
 record RepositoryReport(
         SnapshotRepository resource, Registration wanted, int members, boolean isFirstCheck, Instant now) {
     static final String READY = "Ready";
+    static final String RESTORING =
+            "the repository is only read until spec.restoreFrom has brought the data of its cluster back";
+    private static final String SECOND_WRITER =
+            ". Warning: with allowSecondWriter, an empty or a second cluster also writes here. Remove it";
     private static final Set<SnapshotReason> STEPS = Set.of(
             SnapshotReason.ReadingRegistration,
             SnapshotReason.CheckingLocation,
@@ -45,6 +50,10 @@ record RepositoryReport(
     /** The repository cannot be used. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {
         return with("False", reason, message);
+    }
+
+    SnapshotRepositoryStatus restoring() {
+        return unknown(ConnectionReason.ClusterRestoring, RESTORING);
     }
 
     SnapshotRepositoryStatus unknown(Reason reason, String message) {
@@ -113,6 +122,7 @@ record RepositoryReport(
                 .writesTo(writesTo)
                 .doubt(doubt.orElse(null))
                 .checkRequestedBy(null)
+                .recovery(null)
                 .registered(wanted.digest())
                 .ownRegistrations(own.digests())
                 .conditions(
@@ -148,8 +158,11 @@ record RepositoryReport(
     }
 
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
+        // The warning follows the spec, also between two checks.
+        String text = message.replace(SECOND_WRITER, "")
+                + (ready.equals("True") && resource.getSpec().allowSecondWriter() ? SECOND_WRITER : "");
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
-                .conditions(conditions(ready, reason, message, DoubtRule.in(resource)))
+                .conditions(conditions(ready, reason, text, DoubtRule.in(resource)))
                 .build();
     }
 

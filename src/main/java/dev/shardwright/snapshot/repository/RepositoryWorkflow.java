@@ -1,23 +1,32 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.snapshot.repository.Registration.Usability;
+import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.NotKnownYetException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
@@ -100,7 +109,16 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     public void run() {
         references.cluster(run.resource()).requireSeen();
         try {
+            RecoveryState recovery = references.recovery(run.resource());
             new RepositoryPrerequisites(run.resource(), references).check();
+            if (!recovery.equals(references.recovery(run.resource()))) {
+                run.repeatAfter(POLL); // The checks were made for another state.
+                return;
+            }
+            if (recovery.awaited(run.resource()).isPresent()) {
+                serveRecovery(recovery.from().orElseThrow());
+                return;
+            }
             copyDoubt();
             if (!isVerified()) {
                 boolean isNew = register();
@@ -119,6 +137,38 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         } catch (WaitingException e) {
             run.write(waiting(e));
             run.repeatAfter(RETRY_WITHOUT_ANSWER);
+        }
+    }
+
+    /** Until the data is back, the repository is only read, whoever else writes there. */
+    private void serveRecovery(RestoreFrom from) {
+        String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
+        registerReadOnly();
+        require(api -> api.verifyRepository(wanted.name()));
+        List<SnapshotInfo> snapshots = Succession.newestFirst(require(api -> api.snapshots(wanted.name())));
+        Set<String> hidden = cluster.ask(DataApi::dataStreams).stream()
+                .filter(stream -> stream.hidden() && !stream.system())
+                .map(DataStreamInfo::name)
+                .collect(Collectors.toSet());
+        RecoveryChoice choice = new RecoverySnapshotRule(
+                        from, snapshots, hidden, SuccessorRule.sizes(cluster, wanted.name()))
+                .choose(uuid);
+        run.write(
+                report().restoring().toBuilder().recovery(choice).earlier(null).build());
+        run.repeatAfter(choice.snapshot() == null ? RETRY : VERIFICATION_PERIOD);
+    }
+
+    /** A registration cannot be replaced while a restore uses it. */
+    private void registerReadOnly() {
+        SnapshotRepositoryStatus status = report().inProgress(
+                        SnapshotReason.CheckingLocation, "checking which cluster has written to this storage location");
+        if (registration()
+                .filter(found -> wanted.readOnly().isShownAs(found, false))
+                .isEmpty()) {
+            send(wanted.readOnly(), status);
+        } else {
+            run.write(status.withOwnRegistrations(
+                    OwnRegistrations.of(run.resource()).with(wanted.readOnly()).digests()));
         }
     }
 
@@ -208,19 +258,31 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      */
     private void checkOtherWriters() {
         Optional<String> uuid = clusterUuid();
-        if (uuid.isEmpty() || !RepositoryPrerequisites.mustBeOnlyWriter(run.resource())) {
+        if (uuid.isEmpty() || wanted.isReadOnly()) {
             return;
         }
-        send(
-                wanted.readOnly(),
-                report().inProgress(
-                                SnapshotReason.CheckingLocation,
-                                "checking which cluster has written to this storage location"));
-        List<SnapshotInfo> newest = require(api -> api.newestSnapshots(wanted.name(), NEWEST));
-        Optional<String> conflict = RepositoryConflicts.snapshotOfOtherCluster(newest, uuid.get());
-        if (conflict.isPresent()) {
+        registerReadOnly();
+        RecoveryState recovery = references.recovery(run.resource());
+        Optional<EarlierSnapshots> earlier = Succession.ofOtherWriter(
+                        require(api -> api.newestSnapshots(wanted.name(), NEWEST)), uuid.get())
+                .map(any -> new Succession(
+                        run.resource(),
+                        uuid.get(),
+                        recovery.isRestored() ? references.home(run.resource()) : Optional.empty(),
+                        new Marks(cluster).restoredSnapshots()))
+                .flatMap(succession -> succession.decide(require(api -> api.snapshots(wanted.name()))));
+        run.write(run.resource().getStatus().toBuilder()
+                .earlier(earlier.orElse(null))
+                .build());
+        if (earlier.isPresent() && recovery.isOpen()) {
             retry = VERIFICATION_PERIOD;
-            throw new FailedException(SnapshotReason.SecondWriter, conflict.get());
+            throw new FailedException(ConnectionReason.ClusterRestoring, RepositoryReport.RESTORING);
+        }
+        if (earlier.isPresent()
+                && !earlier.get().succeeded()
+                && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
+            retry = VERIFICATION_PERIOD;
+            throw new FailedException(SnapshotReason.SecondWriter, Succession.refusal(run.resource(), earlier.get()));
         }
     }
 

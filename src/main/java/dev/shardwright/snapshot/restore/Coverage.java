@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Copies;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
  * @param onlyState whether spec.indices selects nothing, so that only features and the global state are restored
  * @param marked whether the cluster had the mark of this Restore before the global state was requested
  * @param lifecycles the new names of the data streams whose lifecycle is disabled
+ * @param carried the counts from the metadata of the snapshot, if there are no others
+ * @param tuning the temporary changes of the cluster; null if its settings are not known
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -34,7 +37,9 @@ record Coverage(
         Map<String, String> systemBefore,
         boolean onlyState,
         boolean marked,
-        List<String> lifecycles) {
+        List<String> lifecycles,
+        List<CarriedCounts.Group> carried,
+        ClusterTuning tuning) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 
@@ -45,6 +50,7 @@ record Coverage(
         system = Copies.of(system);
         systemBefore = sorted(systemBefore);
         lifecycles = Copies.of(lifecycles);
+        carried = Copies.of(carried);
     }
 
     private static Map<String, String> sorted(Map<String, String> map) {

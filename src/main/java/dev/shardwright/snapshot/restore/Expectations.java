@@ -3,10 +3,15 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Checks before the restore whether there are counts to compare the restored documents with.
@@ -15,8 +20,37 @@ import java.util.Optional;
  */
 record Expectations(RestoreSpec spec, Optional<Counts> counts) {
 
+    /** Without other counts, those that the snapshot carries are used, for groups that are restored as a whole. */
+    RestoreTargets withCarriedCounts(RestoreTargets chosen, SnapshotInfo snapshot) {
+        if (spec.verification() == Verification.None
+                || spec.compareWith() != null
+                || !counts.map(Counts::wereLost).orElse(true)) {
+            return chosen;
+        }
+        Set<String> whole = new HashSet<>(chosen.targets().keySet());
+        whole.removeAll(MissingShards.of(chosen, snapshot).keySet());
+        List<CarriedCounts.Group> groups = CarriedCounts.in(snapshot).stream()
+                .filter(group -> whole.containsAll(group.indices()))
+                .toList();
+        if (groups.isEmpty()) {
+            return chosen;
+        }
+        groups.forEach(group -> group.indices().forEach(whole::remove));
+        Map<String, String> excused = new TreeMap<>(chosen.coverage().excused());
+        whole.forEach(index -> excused.putIfAbsent(index, "the snapshot carries no number for this index alone"));
+        return new RestoreTargets(
+                chosen.names(),
+                chosen.targets(),
+                chosen.streams(),
+                chosen.possible(),
+                chosen.coverage().toBuilder().carried(groups).excused(excused).build());
+    }
+
     void check(RestoreTargets chosen, Map<String, List<Integer>> missing, List<Obstacle> obstacles) {
-        if (spec.verification() == Verification.None || chosen.coverage().onlyState()) {
+        if (spec.verification() == Verification.None
+                || chosen.coverage().onlyState()
+                || (spec.verification() == Verification.Counts
+                        && !chosen.coverage().carried().isEmpty())) {
             return;
         }
         if (spec.compareWith() == null && counts.isEmpty()) {

@@ -5,10 +5,13 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
@@ -67,7 +70,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public LinkState cluster(Restore restore, SnapshotLocation place) {
         ResourceID id = ResourceID.fromResource(restore);
-        LinkState lookup = link.state(restore, place);
+        LinkState lookup =
+                restore.recoversCluster() ? link.stateDuringRecovery(restore, place) : link.state(restore, place);
         if (place.external() == null) {
             return lookup;
         }
@@ -129,9 +133,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
                 .filter(counts -> counts.snapshot().equals(name));
     }
 
-    /** The name of a snapshot is that of its Snapshot, and a part of the UID. */
     private Optional<Snapshot> takenBy(Restore restore, String name) {
-        return snapshots.get(inSameNamespace(restore, name.replaceFirst("-[0-9a-f]{8}$", "")));
+        return snapshots.get(inSameNamespace(restore, SnapshotMetadata.resourceName(name)));
     }
 
     @Override
@@ -167,5 +170,18 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public RepositoryStatuses repositoryStatuses() {
         return RepositoryStatuses.of(client);
+    }
+
+    @Override
+    public Optional<String> configuredRate(Restore restore, SnapshotLocation place) {
+        return link.resource(restore, place).flatMap(cluster -> EffectiveSpec.setting(cluster, RecoveryRate.SETTING));
+    }
+
+    @Override
+    public boolean isAwaited(Restore restore) {
+        return repository(restore)
+                .flatMap(repository -> link.entry(restore, repository.getSpec()))
+                .filter(entry -> entry.recovery().isOpen() && restore.hasOwnerReferenceFor(entry.uid()))
+                .isPresent();
     }
 }

@@ -6,12 +6,14 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.trust.TrustRule;
 import dev.shardwright.workflow.FailedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +29,11 @@ record LatestSnapshot(String name, Optional<String> note) {
     private static final Duration PREFERRED = Duration.ofDays(8);
 
     /** If no snapshot has what the spec needs, the preflight check says what the newest one lacks. */
-    static LatestSnapshot of(List<SnapshotInfo> snapshots, RestoreSpec spec, SnapshotRepository repository) {
+    static LatestSnapshot of(
+            List<SnapshotInfo> snapshots,
+            RestoreSpec spec,
+            SnapshotRepository repository,
+            ToLongFunction<SnapshotInfo> bytes) {
         SnapshotSearch search = new SnapshotSearch(snapshots, spec);
         List<SnapshotInfo> allowed = search.complete().filter(search::isAllowed).toList();
         if (allowed.isEmpty()) {
@@ -57,7 +63,19 @@ record LatestSnapshot(String name, Optional<String> note) {
                             + ". To try it, create a Restore with this name in spec.snapshot. _latest does not choose it: "
                             + trust.why());
         }
-        return new LatestSnapshot(chosen.name(), note(chosen, fitting, search));
+        if (spec.latest() == null || spec.latest().before() == null) {
+            Optional<String> objection = SuccessorRule.objection(chosen, fitting, bytes, "spec.latest.before");
+            if (objection.isPresent()) {
+                throw new FailedException(SnapshotReason.SnapshotNotGood, objection.get() + ", in a new Restore");
+            }
+        }
+        Stream<String> predecessor = SuccessorRule.predecessors(chosen, fitting).stream()
+                .limit(1)
+                .map(last -> "The last snapshot of the cluster before is " + SnapshotSearch.describe(last));
+        return new LatestSnapshot(
+                chosen.name(),
+                Stream.concat(note(chosen, fitting, search).stream(), predecessor)
+                        .reduce((one, other) -> one + ". " + other));
     }
 
     private static SnapshotInfo widest(List<SnapshotInfo> newestFirst, SnapshotSearch search) {

@@ -111,6 +111,7 @@ final class NameConflicts {
                 .toList();
         if (!taken.isEmpty()) {
             add("these data streams already exist and cannot be overwritten: " + ShortList.of(taken)
+                    + ". Stop their writers, which would create them again"
                     + ". Delete them, or restore under other names (spec.rename)");
         }
     }

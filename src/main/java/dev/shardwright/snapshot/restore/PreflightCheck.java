@@ -101,7 +101,8 @@ final class PreflightCheck {
     }
 
     private Result checkSnapshot(SnapshotInfo snapshot, MountCheck.Repositories repositories) {
-        RestoreTargets chosen = RestoreTargets.of(spec, snapshot, counts, facts, obstacles);
+        RestoreTargets chosen = new Expectations(spec, counts)
+                .withCarriedCounts(RestoreTargets.of(spec, snapshot, counts, facts, obstacles), snapshot);
         Map<String, List<Integer>> missing = MissingShards.of(chosen, snapshot);
         checkState(snapshot, chosen, missing);
         checkContent(snapshot);

@@ -67,7 +67,9 @@ record RepeatRule(
             return Optional.empty();
         }
         if (marks.containsKey(RestoreMark.name(restore))) {
-            return Optional.of(marked(RestoreMark.read(marks.get(RestoreMark.name(restore)))));
+            // A recovery that has not succeeded has served no client, and its indices are removed.
+            return Optional.of(marked(RestoreMark.read(marks.get(RestoreMark.name(restore)))))
+                    .filter(why -> !restore.recoversCluster() || why.reason() == SnapshotReason.AlreadyRestored);
         }
         if (Origin.isCopy(restore) || Origin.isUnknown(restore)) {
             return Optional.of(

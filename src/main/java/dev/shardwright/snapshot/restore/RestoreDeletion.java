@@ -69,6 +69,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
             new CopyRemoval(cluster, restore, record).run();
             return;
         }
+        record.tuning().ifPresent(tuning -> tuning.undo(cluster));
         Optional<ErrorResponse> refusal = record.undo().apply(cluster);
         if (refusal.isPresent()) {
             throw new WaitingException(ConnectionReason.Refused, ErrorText.of(refusal.get()));

@@ -54,6 +54,14 @@ record RestoreFacts(
                 indices.stream().map(IndexDetails::name), unreadable.stream().map(IndexList.Unreadable::name));
     }
 
+    /** Elasticsearch creates some indices by itself, and their names show that. */
+    boolean hasNoUserData() {
+        return indexNames()
+                .allMatch(name -> (name.startsWith(".") && !name.startsWith(".ds-"))
+                        || name.startsWith(".ds-.")
+                        || name.startsWith(".ds-ilm-history-"));
+    }
+
     static RestoreFacts of(TargetCluster cluster, SnapshotLocation place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
         Optional<Long> bytes = snapshot.flatMap(info -> cluster.ask(api -> Reply.answer(bytes(api, place))));

@@ -34,8 +34,9 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
 
     /** Drills and Migrations create many Restores, and each of them only once. */
     static boolean isNeeded(Restore restore) {
-        return restore.getMetadata().getOwnerReferences().stream()
-                .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
+        return restore.recoversCluster()
+                || restore.getMetadata().getOwnerReferences().stream()
+                        .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
     }
 
     static RestoreMark running(RestoreStatus status, RestoreRecord record) {
@@ -47,6 +48,13 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
                 .filter(result -> result.getStatus().equals("True"))
                 .isPresent();
         return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null);
+    }
+
+    /** The next attempt of a recovery needs the record of one that has failed. */
+    RestoreMark forNextAttempt(Restore restore, RestoreRecord last) {
+        return restore.recoversCluster() && !succeeded
+                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null))
+                : this;
     }
 
     /** A mark that cannot be read still shows that the Restore has started. */

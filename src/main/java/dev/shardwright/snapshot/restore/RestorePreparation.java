@@ -8,12 +8,12 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.trust.TrustRule;
@@ -61,6 +61,14 @@ record RestorePreparation(
             if (run.resource().getStatus() == null || run.resource().getStatus().step() != Step.Checking) {
                 run.write(report(place).checking());
             }
+            if (run.resource().recoversCluster()) {
+                if (!references.isAwaited(run.resource())) {
+                    throw new FailedException(
+                            SnapshotReason.PutBack,
+                            "its cluster no longer waits for this Restore. Nothing was restored. Delete it");
+                }
+                new FailedRecoveries(cluster(place), run.resource()).remove(place);
+            }
             RestoreFacts facts = RestoreFacts.of(cluster(place), place);
             PreflightCheck.Result result = runPreflight(place, facts);
             Instant end = run.now().plus(NODE_STARTS);
@@ -91,11 +99,32 @@ record RestorePreparation(
 
     /** The status after the check, which depends on whether this Restore has run before. */
     private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
-        RestoreRecord record = result.record();
+        RestoreRecord record = result.obstacles().isEmpty() ? withTuning(result.record(), facts) : result.record();
         RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
         RestoreRecord next = spec().includeGlobalState() ? record.withMarks(rule.marks()) : record;
         return rule.refusal().map(report(record.place())::notRepeated).orElseGet(() -> report(record.place())
                 .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
+    }
+
+    /** A managed service may hide its settings. They are needed only to change them. */
+    private RestoreRecord withTuning(RestoreRecord record, RestoreFacts facts) {
+        if (TestCopies.areMadeBy(run.resource())) {
+            return record;
+        }
+        TargetCluster cluster = cluster(record.place());
+
+        boolean isOwn = record.place().clusterRef() != null;
+        return (isOwn || spec().maxBytesPerSec() != null
+                        ? Optional.of(cluster.require(DataApi::storedSettings))
+                        : cluster.attempt(DataApi::storedSettings))
+                .map(stored -> ClusterTuning.of(
+                        run.resource(),
+                        stored,
+                        references.configuredRate(run.resource(), record.place()),
+                        isOwn && facts.hasNoUserData()))
+                .map(tuning ->
+                        record.with(record.coverage().toBuilder().tuning(tuning).build()))
+                .orElse(record);
     }
 
     private PreflightCheck.Result runPreflight(SnapshotLocation place, RestoreFacts facts) {
@@ -112,7 +141,10 @@ record RestorePreparation(
     private Optional<LatestSnapshot> latest(SnapshotLocation place) {
         return place.snapshot().equals(LatestSnapshot.WANTED)
                 ? Optional.of(LatestSnapshot.of(
-                        cluster(place).require(api -> api.snapshots(place.repository())), spec(), repository()))
+                        cluster(place).require(api -> api.snapshots(place.repository())),
+                        spec(),
+                        repository(),
+                        SuccessorRule.sizes(cluster(place), place.repository())))
                 : Optional.empty();
     }
 
@@ -158,16 +190,14 @@ record RestorePreparation(
                 .filter(obstacle -> OF_THE_SNAPSHOT.contains(obstacle.reason()))
                 .findFirst();
         SnapshotLocation place = result.record().place();
-        if (last.isEmpty()
-                || !(cluster(place)
-                                .ask(api -> Reply.answer(
-                                        api.snapshots(place.repository()).asOptional()))
-                                .orElse(null)
-                        instanceof Outcome.Accepted<List<SnapshotInfo>>(var all))) {
+        Optional<List<SnapshotInfo>> all =
+                last.flatMap(any -> cluster(place).attempt(api -> api.snapshots(place.repository())));
+        if (all.isEmpty()) {
             return result;
         }
         Obstacle hinted = new Obstacle(
-                last.get().reason(), last.get().message() + new SnapshotSearch(all, spec()).hint(place.snapshot()));
+                last.get().reason(),
+                last.get().message() + new SnapshotSearch(all.get(), spec()).hint(place.snapshot()));
         return result.with(
                 result.obstacles().stream()
                         .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)

@@ -36,7 +36,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 Optional.ofNullable(restore.getSpec().snapshot())
                         .orElseGet(() -> snapshot.orElseThrow().getStatus().snapshot()));
         references.cluster(restore, place).require();
-        Optional<String> blocker = RepositoryReadiness.blocker(repository);
+        Optional<String> blocker = RepositoryReadiness.readBlocker(repository);
         if (blocker.isPresent()) {
             throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
         }

@@ -74,6 +74,10 @@ record RestoreRecord(
         return more == null ? Coverage.PLAIN : more;
     }
 
+    Optional<ClusterTuning> tuning() {
+        return Optional.ofNullable(coverage().tuning());
+    }
+
     RestoreRecord with(Coverage other) {
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, marks, other);
     }
@@ -119,6 +123,7 @@ record RestoreRecord(
     /** Whether no setting was changed and no index was closed. */
     boolean hasNothingToUndo() {
         return closing.isEmpty()
+                && tuning().stream().allMatch(ClusterTuning::changesNothing)
                 && (made == null
                         || made.values().stream().allMatch(m -> m.originals().isEmpty()));
     }
@@ -131,6 +136,10 @@ record RestoreRecord(
                     (name, index) -> changes.add("index " + name + " should have the settings " + index.originals()));
         }
         closing.forEach(name -> changes.add("index " + name + " may be closed"));
+        tuning().ifPresent(tuning -> tuning.settings()
+                .keySet()
+                .forEach(key -> changes.addFirst("the transient setting " + key + " should be null")));
+        tuning().filter(ClusterTuning::pausesPolicies).ifPresent(tuning -> changes.addFirst("ILM may be stopped"));
         return "these changes were not set back: " + ShortList.of(changes);
     }
 

@@ -28,6 +28,12 @@ interface RestoreReferences {
     /** The pods of that cluster, and the templates of its StatefulSets; none for an external cluster. */
     List<PodTemplateSpec> pods(Restore restore, SnapshotLocation place);
 
+    /** The limit on recoveries in the spec of that cluster; empty if it has none. */
+    Optional<String> configuredRate(Restore restore, SnapshotLocation place);
+
+    /** Whether the ElasticCluster that owns the Restore still serves no client. */
+    boolean isAwaited(Restore restore);
+
     /** The cluster of spec.compareWith. */
     LinkState comparedWith(Restore restore);
 

@@ -141,16 +141,19 @@ final class RestoreReport {
     }
 
     /** Elasticsearch is restoring the shards. */
-    RestoreStatus copying(RestoreProgress copying) {
+    RestoreStatus copying(RestoreProgress copying, Optional<ClusterTuning> tuning) {
         ShardProgress shards = copying.shardProgress();
         int percent = Math.max(
                 Optional.ofNullable(before.percent()).orElse(0),
                 Progress.percent(shards, copying.byteProgress().orElse(null)));
-        String left = Timestamps.parse(before.startedAt())
-                .flatMap(start -> Progress.timeLeft(Duration.between(start, now), percent))
-                .orElse(null);
+        Optional<Duration> elapsed = Timestamps.parse(before.startedAt()).map(start -> Duration.between(start, now));
+        String left = elapsed.flatMap(time -> Progress.timeLeft(time, percent)).orElse(null);
+        long copied = copying.recoveries().stream()
+                .mapToLong(shard -> shard.bytes().recovered())
+                .sum();
+        Optional<String> limit = elapsed.flatMap(time -> tuning.flatMap(known -> known.limitAfter(copied, time)));
         RestoreStatusBuilder progress = at(Step.Restoring)
-                .waitingFor(copying.allocationProblem().orElse(null))
+                .waitingFor(copying.allocationProblem().or(() -> limit).orElse(null))
                 .percent(percent)
                 .shards(shards)
                 .bytes(copying.byteProgress().orElse(before.bytes()))
@@ -205,7 +208,10 @@ final class RestoreReport {
                     "True",
                     SnapshotReason.NotVerified,
                     "restored " + record.targets().size()
-                            + " indices. The documents were not compared, because spec.verification is None"
+                            + " indices. The documents were not compared, because "
+                            + (resource.recoversCluster()
+                                    ? "the snapshot does not carry their numbers"
+                                    : "spec.verification is None")
                             + remarks(record, expected));
         }
         VerificationResult result = before.verification();
@@ -280,6 +286,10 @@ final class RestoreReport {
                 .flatMap(keys -> keys.values().stream())
                 .mapToInt(List::size)
                 .sum();
+    }
+
+    boolean hasFailed() {
+        return failed().isPresent();
     }
 
     private Optional<Condition> failed() {

@@ -85,6 +85,7 @@ record RestoreStarter(
 
     private RestoreRecord startIndices() {
         writeMark();
+        record.tuning().ifPresent(tuning -> tuning.apply(cluster));
         Seen seen = detect();
         if (seen.start() instanceof RestoreStart.NotStarted(var open) && !open.isEmpty()) {
             close(open);

@@ -9,6 +9,7 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.index.IndexApi.Documents;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
@@ -46,8 +47,11 @@ record RestoreVerifier(
                             ? cluster.ask(index::run)
                             : run.retry(() -> cluster.ask(index::run)));
         }
-        Counts remembered =
-                references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING);
+        Counts remembered = record.coverage().carried().isEmpty()
+                ? references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING)
+                : CarriedCounts.expected(
+                        record.coverage().carried(),
+                        index -> found.get(record.targets().get(index)));
         Comparison comparison = spec.compareWith() == null
                 ? Comparison.of(record, remembered, found, exceptions(remembered))
                 : compareWithCluster(found, shards);

@@ -14,6 +14,9 @@ import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.TestCopies;
@@ -26,6 +29,8 @@ import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +43,8 @@ import java.util.TreeSet;
  * of what is restored and what must be set back. After a restart, the workflow continues with the step in the status.
  */
 final class RestoreWorkflow implements Workflow<RestoreStatus> {
+    private static final Duration REPLICAS_START = Duration.ofSeconds(3);
+
     private final WorkflowRun<Restore, RestoreStatus> run;
     private final RestoreReferences references;
     private final TargetClusters clusters;
@@ -84,7 +91,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
         undoChanges(record);
         RestoreStatus ended = report(record).ended(record, counts(record));
-        RestoreMark.ended(ended).write(run.resource(), cluster(record.place()));
+        RestoreMark.ended(ended).forNextAttempt(run.resource(), record).write(run.resource(), cluster(record.place()));
         run.write(ended);
     }
 
@@ -110,7 +117,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         Set<String> added = new TreeSet<>(started.targets().keySet());
         added.removeAll(planned.targets().keySet());
         Map<String, String> excused = new TreeMap<>(started.coverage().excused());
-        if (!added.isEmpty() && spec().compareWith() == null) {
+        if (!started.coverage().carried().isEmpty()) {
+            added.forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED));
+        } else if (!added.isEmpty() && spec().compareWith() == null) {
             counts(started).ifPresent(counts -> added.stream()
                     .filter(index -> !counts.indices().containsKey(index))
                     .forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED)));
@@ -141,12 +150,14 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
         // The status can be outdated: if the restore has ended, the settings were already set back.
         if (!RestoreProgress.of(cluster(record.place()), record).isDone()) {
+            // Before 8.7, the global state includes whether ILM runs.
+            record.tuning().ifPresent(tuning -> tuning.apply(cluster(record.place())));
             record.speedUp(TemporarySettings.of(spec().indexSettings()))
                     .apply(cluster(record.place())); // if the cluster refuses them, the restore only takes longer
         }
         RestoreProgress progress = progress(record);
         while (!progress.isDone()) {
-            run.progress(report(record).copying(progress));
+            run.progress(report(record).copying(progress, record.tuning()));
             run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
             progress = progress(record);
         }
@@ -185,10 +196,44 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             return;
         }
         Optional<ErrorResponse> refusal = record.undo().apply(cluster(record.place()));
+        if (refusal.isEmpty()) {
+            waitForReplicas(record);
+        }
+        record.tuning().ifPresent(tuning -> tuning.undo(cluster(record.place())));
         if (refusal.isPresent()) {
             throw new WaitingException(
                     ConnectionReason.Refused,
                     "the index settings could not be set back: " + ErrorText.of(refusal.get()));
+        }
+    }
+
+    /**
+     * Replicas are copied at the same rate. An overwrite does not wait for them, because a cutover blocks writes meanwhile.
+     * A replica does not show whether a node will take it, so the wait ends when none has been copied for a moment.
+     */
+    private void waitForReplicas(RestoreRecord record) {
+        if (record.tuning().filter(ClusterTuning::changesRate).isEmpty()
+                || record.targets().isEmpty()
+                || !record.inTheWay().isEmpty()
+                || report(record).hasFailed()) {
+            return;
+        }
+        Instant end = run.now().plus(REPLICAS_START);
+        while (cluster(record.place()).ask(api -> api.shardStates(record.targetNames()))
+                instanceof Outcome.Accepted<List<IndexShards>>(var shards)) {
+            List<ShardCopy.State> open = shards.stream()
+                    .flatMap(index -> index.copies().stream())
+                    .map(IndexShards.Copy::state)
+                    .filter(state -> state == ShardCopy.State.INITIALIZING || state == ShardCopy.State.UNASSIGNED)
+                    .toList();
+            if (open.contains(ShardCopy.State.INITIALIZING)) {
+                end = run.now().plus(REPLICAS_START);
+                run.progress(
+                        report(record).waiting(SnapshotReason.Restoring, "copying replicas: " + open.size() + " left"));
+            } else if (open.isEmpty() || run.now().isAfter(end)) {
+                return;
+            }
+            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
         }
     }
 
@@ -209,7 +254,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
                     "Elasticsearch could not restore " + ErrorText.steady(failure.get())
-                            + (TestCopies.areMadeBy(run.resource()) ? "" : consequences(progress, record)));
+                            + (TestCopies.areMadeBy(run.resource())
+                                            || run.resource().recoversCluster()
+                                    ? ""
+                                    : consequences(progress, record)));
         }
         Optional<String> setback = progress.setback();
         if (setback.isPresent() && TestCopies.areMadeBy(run.resource())) {

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,6 +16,9 @@ sealed interface Change {
     }
 
     record Create(HasMetadata object) implements Change {}
+
+    /** Creates the Snapshots for the snapshots that a lost cluster has left in a repository. */
+    record Inherit(SnapshotRepository object, EarlierSnapshots earlier) implements Change {}
 
     record Delete(HasMetadata object, String why) implements Change {}
 

@@ -48,7 +48,11 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         Optional<Change> deletion = RetentionRule.begun(view).or(() -> retention.flatMap(RetentionRule::next));
         boolean mayDelete = view.repositoryState().isReady();
 
-        List<Change> changes = Stream.of(run.change(), drill.change(), mayDelete ? deletion : Optional.<Change>empty())
+        List<Change> changes = Stream.of(
+                        run.change(),
+                        drill.change(),
+                        InheritanceRule.change(view),
+                        mayDelete ? deletion : Optional.<Change>empty())
                 .flatMap(Optional::stream)
                 .toList();
         List<Failure> failures = view.failures().stream()

@@ -66,6 +66,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 drills.skipped().orElse(null),
                 text(drills.last()),
                 before.map(SnapshotScheduleStatus::clearedDrill).orElse(null),
+                before.map(SnapshotScheduleStatus::inheritedFrom).orElse(null),
                 text(nextRun),
                 text(nextDrill),
                 (int) view.runs().stream().filter(Run::isGood).count(),

@@ -1,12 +1,16 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
+import dev.shardwright.api.snapshot.SnapshotScheduleStatusBuilder;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Rejection;
@@ -18,6 +22,7 @@ import dev.shardwright.workflow.WorkflowRun;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,6 +90,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
             switch (change) {
                 case Change.Create(var object) -> objects.create(run.resource(), object);
                 case Change.Delete(var object, var why) -> objects.delete(run.resource(), object, why);
+                case Change.Inherit(var repository, var earlier) -> inherit(repository, earlier);
                 case Change.DeleteSnapshot deletion -> deleteSnapshot(deletion);
                 case Change.DeleteIndices(var drill, var repository) -> deleteIndices(drill, repository);
             }
@@ -133,6 +139,20 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                 ? "; repository " + repository + " has no snapshot " + name + " any more"
                 : "";
         objects.delete(run.resource(), expired.snapshot(), deletion.why() + note);
+    }
+
+    private void inherit(SnapshotRepository repository, EarlierSnapshots earlier) {
+        SnapshotSchedule schedule = run.resource();
+        List<SnapshotInfo> snapshots =
+                cluster(Optional.of(repository)).require(api -> api.snapshots(Registration.name(repository)));
+        List<Snapshot> existing = objects.live(schedule).snapshots();
+        InheritanceRule.runs(schedule, earlier, snapshots).stream()
+                .filter(old -> ScheduleView.named(old.getMetadata().getName(), existing)
+                        .isEmpty())
+                .forEach(old -> objects.create(schedule, old));
+        run.write(SnapshotScheduleStatusBuilder.builder(schedule.getStatus())
+                .inheritedFrom(earlier.writer())
+                .build());
     }
 
     private void deleteIndices(DrillRun drill, Optional<SnapshotRepository> repository) {

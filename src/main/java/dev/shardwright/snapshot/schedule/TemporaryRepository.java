@@ -59,6 +59,7 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
                 true,
                 spec.settings(),
                 false,
+                null,
                 SnapshotRepositorySpec.RepositoryDeletion.Retain);
     }
 

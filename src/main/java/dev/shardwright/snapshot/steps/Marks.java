@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.steps;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
@@ -9,6 +10,7 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.snapshot.verification.PackedJson;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Arrays;
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * What Restores and Migrations have done to a cluster. It is stored in that cluster, so it exists as long as the data that
@@ -42,6 +45,16 @@ public record Marks(TargetCluster cluster) {
     /** The texts of all marks, by name. */
     public Map<String, String> all() {
         return cluster.ask(api -> unlessNotOffered(api, api::marks, Map.of()));
+    }
+
+    /** The snapshots from which a Restore has succeeded in this cluster. */
+    public Set<String> restoredSnapshots() {
+        return all().entrySet().stream()
+                .filter(mark -> mark.getKey().startsWith("restore-"))
+                .flatMap(mark -> PackedJson.unpack(mark.getValue(), JsonNode.class).stream())
+                .filter(mark -> mark.path("succeeded").asBoolean())
+                .map(mark -> mark.path("snapshot").asText())
+                .collect(Collectors.toSet());
     }
 
     public void write(String name, String text) {

@@ -63,6 +63,11 @@ public record Counts(
         return new Counts(snapshot, names, indices, countedAt, plugins, members);
     }
 
+    /** Whether the Snapshot has only found its snapshot, and knows no count of it. */
+    public boolean wereLost() {
+        return countedAt == null && indices.values().stream().noneMatch(IndexCount::isCounted);
+    }
+
     /** The mounted indices, by name. */
     public Map<String, Mount> mounts() {
         Map<String, Mount> mounts = new TreeMap<>();

@@ -74,6 +74,10 @@ public record IndexCount(
                 null);
     }
 
+    static IndexCount between(long lowest, long highest) {
+        return new IndexCount(null, null, null, null, Math.max(0, lowest), Math.max(0, highest), null, null);
+    }
+
     public IndexCount withSamples(List<Sample> documents) {
         return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, documents, origin);
     }

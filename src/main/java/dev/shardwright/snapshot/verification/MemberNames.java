@@ -30,7 +30,7 @@ public final class MemberNames {
     private static final String NONE = "";
 
     /** Elasticsearch allows 1,024 bytes for all metadata, as JSON, in which each quote of this text takes two. */
-    private static final int MOST_BYTES = 700;
+    private static final int MOST_BYTES = 650;
 
     private MemberNames() {}
 

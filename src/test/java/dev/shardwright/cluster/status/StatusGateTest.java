@@ -86,6 +86,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 null,
+                null,
                 null);
     }
 
@@ -162,6 +163,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 List.of(condition),
+                null,
                 null,
                 null);
     }

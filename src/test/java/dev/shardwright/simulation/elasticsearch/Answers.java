@@ -12,6 +12,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.simulation.VirtualClock;
@@ -102,7 +103,7 @@ final class Answers {
         Allocation allocation = cluster.routing().allocation();
         Map<String, String> settings = new TreeMap<>(allocation.settings());
         settings.put("awareness.attributes", String.join(",", allocation.awareness()));
-        return new ClusterSettings(settings, allocation.transientAwareness(), List.of());
+        return new ClusterSettings(settings, allocation.transientAwareness(), List.of(), RecoveryRate.DEFAULT);
     }
 
     List<IndexInfo> indices() {

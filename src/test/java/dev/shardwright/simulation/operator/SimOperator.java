@@ -18,6 +18,7 @@ import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
+import dev.shardwright.cluster.status.BackupReport;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.cluster.status.StatusReport;
@@ -114,6 +115,7 @@ public final class SimOperator {
                     cluster -> List.of(),
                     this::credentials,
                     executor,
+                    result -> BackupReport.NONE,
                     (cluster, result, mode) -> {
                         listener.accept(result);
                         watch(this, result, mode);

@@ -50,4 +50,9 @@ public record SnapshotTurns(BackupNamespace namespace) implements SnapshotRefere
     public RepositoryStatuses repositoryStatuses() {
         return namespace;
     }
+
+    @Override
+    public Optional<String> home(Snapshot snapshot) {
+        return Optional.of("0123456789abcdef0123");
+    }
 }

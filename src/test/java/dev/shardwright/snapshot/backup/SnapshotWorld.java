@@ -128,4 +128,9 @@ class SnapshotWorld extends SimulatedResource<Snapshot, SnapshotStatus> implemen
     public RepositoryStatuses repositoryStatuses() {
         return new FakeRepositoryStatuses(repository.stream().toList());
     }
+
+    @Override
+    public Optional<String> home(Snapshot snapshot) {
+        return Optional.of("0123456789abcdef0123");
+    }
 }

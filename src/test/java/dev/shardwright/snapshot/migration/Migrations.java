@@ -58,7 +58,8 @@ final class Migrations {
                 spec.ignoreIndexSettings(),
                 spec.definitions(),
                 spec.verification(),
-                spec.cutover()));
+                spec.cutover(),
+                null));
         return copy;
     }
 
@@ -103,7 +104,8 @@ final class Migrations {
                 spec.ignoreIndexSettings(),
                 spec.definitions(),
                 spec.verification(),
-                cutover));
+                cutover,
+                null));
         copy.getMetadata().setGeneration(migration.getMetadata().getGeneration() + 1);
         return copy;
     }

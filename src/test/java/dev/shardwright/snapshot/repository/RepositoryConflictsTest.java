@@ -125,14 +125,10 @@ class RepositoryConflictsTest {
 
     @Test
     void aSnapshotOfAnotherClusterIndicatesASecondWriter() {
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(List.of(taken(Map.of())), "me"))
+        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of())), "me")).isEmpty();
+        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
                 .isEmpty();
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(
-                        List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
-                .isEmpty();
-        assertThat(RepositoryConflicts.snapshotOfOtherCluster(
-                                List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me")
-                        .orElseThrow())
-                .contains("snapshot s", "(you)", "allowSecondWriter");
+        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me"))
+                .isPresent();
     }
 }

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.repository;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cluster.IdentitySupport;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.ClusterEndpoint;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.connection.TargetClusters;
@@ -50,6 +51,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     final List<SnapshotRepository> others = new ArrayList<>();
     final List<String> events = new ArrayList<>();
     LinkState clusterLookup = FOUND;
+    RecoveryState recovery = RecoveryState.NONE;
 
     private RepositoryWorkflow.Memory memory = new RepositoryWorkflow.Memory();
     private boolean isReconciling;
@@ -160,5 +162,15 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     @Override
     public Optional<Secret> authority(SnapshotRepository repository) {
         return Optional.empty();
+    }
+
+    @Override
+    public RecoveryState recovery(SnapshotRepository repository) {
+        return recovery;
+    }
+
+    @Override
+    public Optional<String> home(SnapshotRepository repository) {
+        return Optional.of("here");
     }
 }

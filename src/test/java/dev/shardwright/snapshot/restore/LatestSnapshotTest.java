@@ -9,6 +9,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,8 @@ class LatestSnapshotTest {
         return LatestSnapshot.of(
                 snapshots,
                 Serialization.unmarshal("snapshot: _latest\n" + spec, RestoreSpec.class),
-                RestoreResources.repository("True"));
+                RestoreResources.repository("True"),
+                snapshot -> snapshot.indices().size());
     }
 
     @Test
@@ -73,5 +75,19 @@ class LatestSnapshotTest {
                 .isEqualTo(first);
         assertThatThrownBy(() -> chosen("latest: {before: '2026-10-01T00:00:00Z'}"))
                 .hasMessageContaining("that fits is " + first);
+    }
+
+    @Test
+    void snapshotOfAnEmptySuccessorIsRefused() {
+        for (int day = 1; day <= 2; day++) {
+            Instant start = Instant.EPOCH.plus(Duration.ofDays(day));
+            FakeSnapshot snapshot =
+                    new FakeSnapshot("day" + day, Map.of(SnapshotMetadata.CLUSTER, "c" + day), start, start);
+            (day == 1 ? List.of("a", "b", "c") : List.of("a"))
+                    .forEach(index -> snapshot.indices.put(index, new FakeIndex(index, index, 1, Map.of())));
+            snapshots.add(snapshot.info(Instant.MAX));
+        }
+        assertThatThrownBy(() -> chosen("")).hasMessageContainingAll("started empty", "day1");
+        assertThat(chosen("latest: {before: '1970-01-02T00:00:00Z'}").name()).isEqualTo("day1");
     }
 }

@@ -74,4 +74,14 @@ public record RestoreTurns(BackupNamespace namespace) implements RestoreReferenc
     public RepositoryStatuses repositoryStatuses() {
         return namespace;
     }
+
+    @Override
+    public Optional<String> configuredRate(Restore restore, SnapshotLocation place) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isAwaited(Restore restore) {
+        return false;
+    }
 }

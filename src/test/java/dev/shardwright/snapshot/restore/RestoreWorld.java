@@ -58,6 +58,8 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     Optional<Counts> counts = Optional.empty();
     LinkState clusterLookup = FOUND;
     boolean isClusterGone;
+    boolean isAwaited = true;
+    Optional<String> configuredRate = Optional.empty();
     List<PodTemplateSpec> pods = List.of();
 
     RestoreWorld(CheckedCluster cluster, String... spec) {
@@ -266,5 +268,15 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     @Override
     public RepositoryStatuses repositoryStatuses() {
         return new FakeRepositoryStatuses(repository.stream().toList());
+    }
+
+    @Override
+    public Optional<String> configuredRate(Restore restore, SnapshotLocation place) {
+        return configuredRate;
+    }
+
+    @Override
+    public boolean isAwaited(Restore restore) {
+        return isAwaited;
     }
 }

@@ -54,6 +54,9 @@ public record BootstrapView(
         Optional<ElasticsearchFacts.Known> known,
         Map<String, PrepareReport> reports) {
 
+    /** Annotation with the UUID that the cluster had before elasticsearch-node unsafe-bootstrap gave it another one. */
+    public static final String REPLACED_UUID = Names.GROUP + "/replaced-uuid";
+
     /** Older facts are not used. */
     public static final Duration FRESH = Duration.ofSeconds(90);
 
@@ -74,22 +77,49 @@ public record BootstrapView(
                 .flatMap(p -> nodes(name, p))
                 .toList();
         return new BootstrapView(
-                cluster.getMetadata().getUid(),
-                Optional.ofNullable(cluster.getSpec().takeover()).map(Takeover::clusterUUID),
-                Optional.ofNullable(cluster.getStatus())
-                        .map(s -> s.clusterUUID())
-                        .or(() -> TakeoverStatefulSet.clusterOf(seen.statefulSets())),
-                firstMasters(cluster),
-                masters,
-                seen.claims().stream().map(c -> claim(c, masters)).toList(),
-                seen.terminatingClaims().stream()
-                        .map(c -> c.getMetadata().getName())
-                        .toList(),
-                offeredNames(name, seen),
-                !seen.statefulSets().isEmpty() || !seen.pods().isEmpty(),
-                seen.elasticsearch().fresh(now, FRESH).filter(k -> k.clusterName()
-                        .equals(cluster.clusterName())),
-                reports(seen));
+                        cluster.getMetadata().getUid(),
+                        Optional.ofNullable(cluster.getSpec().takeover()).map(Takeover::clusterUUID),
+                        Optional.ofNullable(cluster.getStatus())
+                                .map(s -> s.clusterUUID())
+                                .or(() -> TakeoverStatefulSet.clusterOf(seen.statefulSets())),
+                        firstMasters(cluster),
+                        masters,
+                        seen.claims().stream().map(c -> claim(c, masters)).toList(),
+                        seen.terminatingClaims().stream()
+                                .map(c -> c.getMetadata().getName())
+                                .toList(),
+                        offeredNames(name, seen),
+                        !seen.statefulSets().isEmpty() || !seen.pods().isEmpty(),
+                        seen.elasticsearch().fresh(now, FRESH).filter(k -> k.clusterName()
+                                .equals(cluster.clusterName())),
+                        reports(seen))
+                .replacing(Labels.annotation(cluster, REPLACED_UUID));
+    }
+
+    /** The old UUID is read as the new one as soon as that is known. Until then it counts, so no cluster is formed. */
+    private BootstrapView replacing(Optional<String> old) {
+        Optional<String> next = old.flatMap(uuid -> Stream.of(recordedUuid, reportedUuid())
+                .flatMap(Optional::stream)
+                .filter(other -> !other.equals(uuid))
+                .findFirst());
+        if (next.isEmpty()) {
+            return this;
+        }
+        List<Claim> renamed = claims.stream()
+                .map(c -> c.uuid().equals(old) ? new Claim(c.node(), next, c.resourceUid(), c.master()) : c)
+                .toList();
+        return new BootstrapView(
+                resourceUid,
+                takeoverUuid,
+                recordedUuid.equals(old) ? next : recordedUuid,
+                recordedNames,
+                wantedMasters,
+                renamed,
+                terminatingClaims,
+                offeredNames,
+                startedBefore,
+                known,
+                reports);
     }
 
     private static Optional<List<String>> offeredNames(String cluster, Observation seen) {

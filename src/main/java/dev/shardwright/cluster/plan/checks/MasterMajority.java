@@ -163,11 +163,12 @@ public record MasterMajority(boolean certain, String message) {
                 text.append(". New, without the cluster state: ")
                         .append(list(empty))
                         .append(
-                                ". Their pods found them empty. If you have copies of the lost volumes, delete this resource (its claims are kept),"
+                                ". Their pods found them empty. If you have copies of the lost volumes, delete this resource with volumeRetention: Retain,"
                                         + " replace the new volumes by the copies, and apply the resource again");
             }
-            return text.append(". If the volumes are permanently lost, delete this resource and its volume claims,"
-                            + " apply it again and restore a snapshot")
+            return text.append(
+                            ". Otherwise delete no claim and restart no pod: they may have the last copy of the data."
+                                    + " Recover with them, or into a cluster of another name: docs/no-master.md")
                     .toString();
         }
 

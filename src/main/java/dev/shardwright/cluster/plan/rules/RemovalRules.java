@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.ShortList;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class RemovalRules {
             String moving = "its shards are being moved to other nodes: " + left;
             return Optional.of(
                     s.isDraining(node)
-                            ? moving + whyNoShardMoves(node, shards, s, chosen)
+                            ? moving + delay(node, shards, s, chosen)
                             : PendingStep.describe(s, NOT_DRAINED, "is about to be drained: " + left));
         }
         return !node.holdsShards() || node.member().isEmpty() || s.isDraining(node)
@@ -101,11 +102,16 @@ public final class RemovalRules {
                 : Optional.of(PendingStep.describe(s, NOT_DRAINED, "is about to be drained"));
     }
 
-    /** Why none of the shards of a drained node moves; empty if one does. */
-    private static String whyNoShardMoves(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
+    /** Why none of the shards of a drained node moves, or why they move slowly. */
+    private static String delay(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
         boolean moves = shards.stream().anyMatch(ShardCopy::isMoving);
         if (moves) {
-            return "";
+            RecoveryRate rate = s.details().settings().recoveryRate();
+            long minutes = rate.timeFor(shards.stream()
+                            .mapToLong(copy -> copy.bytes().orElse(0L))
+                            .sum())
+                    .toMinutes();
+            return minutes == 0 ? "" : "; copying them takes " + minutes + " min or more, because " + rate.describe();
         }
         return "; none of them is moving"
                 + DrainRules.obstacle(node, s, chosen)

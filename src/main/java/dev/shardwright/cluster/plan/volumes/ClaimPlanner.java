@@ -116,7 +116,7 @@ public final class ClaimPlanner {
         boolean mastersSafe =
                 context.seen().claims().stream().anyMatch(c -> isMasters(c) && VolumeClaims.isLabelled(c));
         return ofMembers.stream()
-                .filter(c -> !VolumeClaims.isLabelled(c) && (mastersSafe || isMasters(c)))
+                .filter(c -> !hasCurrentUuid(c) && (mastersSafe || isMasters(c)))
                 .map(ClaimPlanner::node)
                 .collect(Collectors.toSet());
     }
@@ -136,9 +136,14 @@ public final class ClaimPlanner {
         }
         return known.get().nodes().stream()
                 .flatMap(n -> context.seen().claim(n.name()).stream()
-                        .filter(c -> (!VolumeClaims.isLabelled(c) || EmptyVolumes.isMarked(c))
-                                && isUsedBy(n, c, known.get())))
+                        .filter(c -> (!hasCurrentUuid(c) || EmptyVolumes.isMarked(c)) && isUsedBy(n, c, known.get())))
                 .toList();
+    }
+
+    private boolean hasCurrentUuid(PersistentVolumeClaim claim) {
+        return Labels.label(claim, Labels.CLUSTER_UUID)
+                .map(Labels::uuidFromLabel)
+                .equals(context.bootstrap().uuid());
     }
 
     /** Elasticsearch lists a failed node for some time, and the next node with its name may have an empty volume. */

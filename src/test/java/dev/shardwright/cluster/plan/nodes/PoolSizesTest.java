@@ -114,6 +114,7 @@ class PoolSizesTest {
                 s.certificates(),
                 s.conditions(),
                 null,
+                null,
                 null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);

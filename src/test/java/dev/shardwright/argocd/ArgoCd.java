@@ -1,27 +1,30 @@
-package dev.shardwright.apiserver;
+package dev.shardwright.argocd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * The application controller and the repository server of Argo CD, with Redis. {@code dev/argocd/test} builds them. The
- * Kubernetes controllers for garbage collection, StatefulSets and volume claim protection run too.
+ * The application controller and the repository server of Argo CD, with Redis. {@code dev/argocd/test} builds them.
  */
-final class ArgoCd implements AutoCloseable {
+public final class ArgoCd implements AutoCloseable {
     private static final ResourceDefinitionContext APPLICATIONS = new ResourceDefinitionContext.Builder()
             .withGroup("argoproj.io")
             .withVersion("v1alpha1")
@@ -30,20 +33,27 @@ final class ArgoCd implements AutoCloseable {
             .build();
 
     private final List<Process> processes = new ArrayList<>();
-    private final ApiServer server;
+    private final KubernetesClient client;
+    private final String kubeconfig;
+    private final Path programs;
     private final Path folder;
-    final String namespace;
+    public final String namespace;
 
     /**
      * Starts all processes.
      *
-     * @param home the folder with the argocd program and its manifests
+     * @param programs the folder with the programs of Kubernetes
      * @param tracking how Argo CD finds the resources of an Application: label or annotation
      */
-    ArgoCd(ApiServer server, Path home, Path folder, String tracking) throws IOException {
-        this.server = server;
+    public ArgoCd(
+            KubernetesClient client, String kubeconfig, Path programs, String namespace, Path folder, String tracking)
+            throws IOException {
+        this.client = client;
+        this.kubeconfig = kubeconfig;
+        this.programs = programs;
         this.folder = folder;
-        this.namespace = server.newNamespace();
+        this.namespace = namespace;
+        Path home = Path.of(System.getProperty("argocd.home"));
         apply("-k", home.resolve("manifests/crds").toString());
         apply("-n", namespace, "-k", home.resolve("manifests/base/config").toString());
         kubectl(
@@ -66,8 +76,7 @@ final class ArgoCd implements AutoCloseable {
                 "{\"stringData\":{\"server.secretkey\":\"for-tests-only\"}}");
 
         // The part of Argo CD that would create the project does not run.
-        server.awaitEstablished("appprojects.argoproj.io");
-        server.awaitEstablished("applications.argoproj.io");
+        kubectl("wait", "--for=condition=Established", "crd/appprojects.argoproj.io", "crd/applications.argoproj.io");
         Path project = Files.writeString(folder.resolve("project.yaml"), """
                 apiVersion: argoproj.io/v1alpha1
                 kind: AppProject
@@ -79,13 +88,8 @@ final class ArgoCd implements AutoCloseable {
                 """);
         apply("-n", namespace, "-f", project.toString());
 
-        start(
-                KubeBinaries.folder().resolve("kube-controller-manager"),
-                "--kubeconfig=" + kubeconfig(),
-                "--secure-port=0",
-                "--leader-elect=false",
-                "--controllers=garbage-collector-controller,statefulset-controller,persistentvolumeclaim-protection-controller");
-        String redis = "127.0.0.1:" + start(Path.of("redis-server"), "--save", "", "--port", "PORT");
+        String redis =
+                "127.0.0.1:" + start(Path.of("redis-server"), "--save", "", "--bind", "127.0.0.1", "--port", "PORT");
         Path argocd = home.resolve("argocd");
         String repositories = "127.0.0.1:"
                 + start(
@@ -98,7 +102,7 @@ final class ArgoCd implements AutoCloseable {
         start(
                 argocd,
                 "controller",
-                "--kubeconfig=" + kubeconfig(),
+                "--kubeconfig=" + kubeconfig,
                 "--namespace=" + namespace,
                 "--repo-server=" + repositories,
                 "--repo-server-plaintext",
@@ -108,15 +112,27 @@ final class ArgoCd implements AutoCloseable {
                 "--app-resync-jitter=0");
     }
 
+    /** For an API server without controllers. */
+    public void startKubernetesControllers() throws IOException {
+        start(
+                programs.resolve("kube-controller-manager"),
+                "--kubeconfig=" + kubeconfig,
+                "--secure-port=0",
+                "--leader-elect=false",
+                "--controllers=garbage-collector-controller,statefulset-controller,persistentvolumeclaim-protection-controller");
+    }
+
     /** Waits up to ten minutes: Argo CD starts many processes and compares only at intervals. */
-    static ConditionFactory patiently() {
-        return OperatorTest.patiently().atMost(Duration.ofMinutes(10)).pollInterval(Duration.ofSeconds(1));
+    public static ConditionFactory patiently() {
+        return Awaitility.await()
+                .ignoreExceptions()
+                .atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofSeconds(1));
     }
 
     /** Creates an Application with automated sync, prune and self-heal. */
-    void create(String name, Path repository, String path, String target, String annotations) {
-        server.client()
-                .resource("""
+    public void create(String name, Path repository, String path, String target, String annotations) {
+        client.resource("""
                         apiVersion: argoproj.io/v1alpha1
                         kind: Application
                         metadata:
@@ -131,12 +147,13 @@ final class ArgoCd implements AutoCloseable {
                           syncPolicy:
                             automated: {prune: true, selfHeal: true}
                             syncOptions: [CreateNamespace=true]
+                            retry: {limit: -1, backoff: {duration: 5s, maxDuration: 10s}}
                         """.formatted(name, namespace, annotations, repository, path, target))
                 .create();
     }
 
     /** Returns a field of the status as text, for example sync.status. Empty if the field does not exist. */
-    String status(String application, String... path) {
+    public String status(String application, String... path) {
         Object value = application(application).get().getAdditionalProperties().get("status");
         for (String field : path) {
             value = value instanceof Map<?, ?> map ? map.get(field) : null;
@@ -145,7 +162,7 @@ final class ArgoCd implements AutoCloseable {
     }
 
     /** Runs a hard refresh and returns the sync status after it. */
-    String refreshed(String application) {
+    public String refreshed(String application) {
         String before = status(application, "reconciledAt");
         kubectl(
                 "annotate",
@@ -159,26 +176,35 @@ final class ArgoCd implements AutoCloseable {
         return status(application, "sync", "status");
     }
 
-    Resource<GenericKubernetesResource> application(String name) {
-        return server.client()
-                .genericKubernetesResources(APPLICATIONS)
+    public Resource<GenericKubernetesResource> application(String name) {
+        return client.genericKubernetesResources(APPLICATIONS)
                 .inNamespace(namespace)
                 .withName(name);
     }
 
-    void apply(String... arguments) {
+    public void apply(String... arguments) {
         List<String> all = new ArrayList<>(List.of("apply", "--server-side", "--force-conflicts"));
         all.addAll(List.of(arguments));
         kubectl(all.toArray(String[]::new));
     }
 
     private void kubectl(String... arguments) {
-        Kubectl result = server.kubectl(arguments);
-        assertThat(result.exitCode()).as(result.output()).isZero();
+        try {
+            Process process = command(programs.resolve("kubectl"), arguments)
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.onExit().join().exitValue()).as(output).isZero();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private String kubeconfig() {
-        return server.command(Path.of("x")).environment().get("KUBECONFIG");
+    private ProcessBuilder command(Path program, String... arguments) {
+        ProcessBuilder process = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
+                .toList());
+        process.environment().put("KUBECONFIG", kubeconfig);
+        return process;
     }
 
     /** Each PORT in the arguments becomes a free port. Returns the first one. */
@@ -192,12 +218,12 @@ final class ArgoCd implements AutoCloseable {
             }
         }
         Path home = Files.createDirectories(folder.resolve("home"));
-        ProcessBuilder process = server.command(program, arguments).directory(home.toFile());
+        ProcessBuilder process = command(program, arguments).directory(home.toFile());
         process.environment().put("ARGOCD_FAKE_IN_CLUSTER", "true");
         process.environment().put("ARGOCD_GPG_ENABLED", "false");
         process.environment().put("HOME", home.toString());
         process.environment().put("TMPDIR", home.toString());
-        process.environment().merge("PATH", folder + ":" + KubeBinaries.folder(), (old, added) -> added + ":" + old);
+        process.environment().merge("PATH", folder + ":" + programs, (old, added) -> added + ":" + old);
         Path log = Files.createDirectories(Path.of("target", "argocd"))
                 .resolve(program.getFileName() + (arguments[0].startsWith("-") ? "" : "-" + arguments[0]) + ".log");
         processes.add(process.redirectErrorStream(true)

@@ -1,0 +1,52 @@
+package dev.shardwright.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.snapshot.ObjectName;
+import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+
+/** Where a cluster that forms on empty volumes gets its data. */
+public record RestoreFrom(
+        @Required @JsonPropertyDescription("A SnapshotRepository of this cluster. No node starts before it exists.")
+        RepositoryRef repositoryRef,
+
+        @Size(min = 1, max = 253)
+        @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)
+        @JsonPropertyDescription(
+                "Only snapshots that a SnapshotSchedule of this name has taken, also if it selects some"
+                        + " indices. Default: any snapshot of the whole cluster.")
+        String schedule,
+
+        @Size(max = 40)
+        @ValidationRule(
+                value = RestoreSpec.Latest.TIME,
+                message = "restoreFrom.before" + RestoreSpec.Latest.TIME_MESSAGE)
+        @JsonPropertyDescription(
+                "Only snapshots that had ended at this time, for example 2026-11-22T09:30:00Z. Remove it after"
+                        + " the recovery, or the next one also goes back to this time.")
+        String before,
+
+        @JsonPropertyDescription(
+                "What happens if the repository has no snapshot at all. StartEmpty: the cluster starts without"
+                        + " data. Wait: it waits for one. Default: Wait for a read-only repository, otherwise StartEmpty.")
+        IfNone ifNone,
+
+        @JsonPropertyDescription(
+                "true: the users, roles and API keys in the snapshot are restored (the features security and"
+                        + " fleet). Default: false for a read-only repository, otherwise true.")
+        Boolean includeSecurity) {
+
+    /** What happens if the repository has no snapshot. */
+    public enum IfNone {
+        StartEmpty,
+        Wait
+    }
+
+    public boolean names(SnapshotRepository repository) {
+        return repositoryRef.name().equals(repository.getMetadata().getName());
+    }
+}

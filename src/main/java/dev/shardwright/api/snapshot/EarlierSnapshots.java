@@ -1,0 +1,42 @@
+package dev.shardwright.api.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Optional;
+
+/** The snapshots that other clusters had written to a storage location before this one could write there. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record EarlierSnapshots(
+        @JsonPropertyDescription("UUID of the cluster that has found them.")
+        String foundBy,
+
+        @JsonPropertyDescription("How many there were.") Integer count,
+
+        @JsonPropertyDescription("When the newest one began (RFC 3339).")
+        String newest,
+
+        @JsonPropertyDescription("UUID of the cluster that has taken the newest one.")
+        String writer,
+
+        @JsonPropertyDescription("true: this cluster has restored one of them.")
+        Boolean restored,
+
+        @JsonPropertyDescription(
+                "true: this cluster is the successor of that writer. If it has also restored one of the"
+                        + " snapshots, its schedules take theirs into their retention.")
+        Boolean succeeded) {
+
+    public EarlierSnapshots {
+        restored = Boolean.TRUE.equals(restored);
+        succeeded = Boolean.TRUE.equals(succeeded);
+    }
+
+    public static Optional<EarlierSnapshots> in(SnapshotRepository repository) {
+        return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::earlier);
+    }
+
+    public String describe() {
+        return count + (Integer.valueOf(1).equals(count) ? " snapshot" : " snapshots") + " of another cluster ("
+                + writer + "), the newest of " + newest;
+    }
+}

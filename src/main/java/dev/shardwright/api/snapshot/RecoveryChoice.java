@@ -1,0 +1,46 @@
+package dev.shardwright.api.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/** What a repository has for spec.restoreFrom of its cluster. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
+public record RecoveryChoice(
+        @JsonPropertyDescription("Digest of the cluster UUID and of spec.restoreFrom.")
+        String request,
+
+        @JsonPropertyDescription("How many snapshots the repository has, in any state.")
+        Integer snapshots,
+
+        @JsonPropertyDescription("The snapshot to restore. Absent if none fits.")
+        String snapshot,
+
+        @JsonPropertyDescription("Whether it has the global state.")
+        Boolean globalState,
+
+        @JsonPropertyDescription("Its features.") List<String> featureStates,
+
+        @JsonPropertyDescription("Whether it carries the numbers of its documents.")
+        Boolean counted,
+
+        @JsonPropertyDescription("Its hidden data streams that the new cluster has created by itself.")
+        List<String> leftOut,
+
+        @JsonPropertyDescription("The snapshots before it, each with its end.")
+        List<String> alternatives,
+
+        @JsonPropertyDescription("Why none fits, or what to know about the choice.")
+        String message) {
+
+    public RecoveryChoice {
+        globalState = Boolean.TRUE.equals(globalState);
+        featureStates = Copies.of(featureStates);
+        counted = Boolean.TRUE.equals(counted);
+        leftOut = Copies.of(leftOut);
+        alternatives = Copies.of(alternatives);
+    }
+}

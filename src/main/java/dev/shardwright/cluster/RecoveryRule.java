@@ -1,0 +1,241 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The next step of a cluster that waits for the data of spec.restoreFrom. It has no side effects.
+ *
+ * @param uuid that of the cluster; empty until all its nodes have joined and none must be restarted
+ * @param repositories those of the cluster
+ * @param restores those that the cluster owns
+ */
+record RecoveryRule(
+        ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories, List<Restore> restores) {
+    /** A restore also fails if a node stops or the storage is away. */
+    private static final int ATTEMPTS = 3;
+
+    private static final Set<String> WITH_CREDENTIALS = Set.of("security", "fleet");
+    private static final String SUCCEEDED = "Succeeded";
+    private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom";
+
+    /** @param isBlocked whether only a user can continue */
+    record Step(RecoveryStatus status, boolean isBlocked, Optional<Restore> create) {}
+
+    /** Nodes load the keys of a repository when they start, so the first ones wait for it. */
+    static Optional<Problem> beforeFirstNode(
+            ElasticCluster cluster, Observation seen, List<SnapshotRepository> repositories, Instant now) {
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        if (from == null
+                || cluster.getSpec().takesOver()
+                || !seen.statefulSets().isEmpty()
+                || !seen.claims().isEmpty()
+                || repositories.stream().anyMatch(from::names)) {
+            return Optional.empty();
+        }
+        boolean isLate = now.isAfter(Timestamps.created(cluster).plus(StalledRule.LONGEST_WAIT));
+        return Optional.of(new Problem(
+                isLate ? ConditionReason.RecoveryBlocked : ConditionReason.WaitingForRepository,
+                "spec.restoreFrom: " + missing(from)));
+    }
+
+    private static String missing(RestoreFrom from) {
+        return "there is no SnapshotRepository " + from.repositoryRef().name()
+                + " whose clusterRef names this cluster. Apply it together with the cluster, or correct the name";
+    }
+
+    Step next() {
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        Optional<Restore> succeeded = restores.stream()
+                .filter(restore -> Conditions.isTrue(restore, SUCCEEDED))
+                .findFirst();
+        if (succeeded.isPresent()) {
+            String remark = repository()
+                    .map(SnapshotRepository::getStatus)
+                    .map(SnapshotRepositoryStatus::recovery)
+                    .map(RecoveryChoice::message)
+                    .map(text -> ". " + text)
+                    .orElse("");
+            return step(State.Restored, succeeded.get(), result(succeeded.get()) + remark, false);
+        }
+        if (from == null) {
+            return step(State.Cancelled, "the field was removed before the data was back", false);
+        }
+        Optional<Restore> running =
+                restores.stream().filter(restore -> !restore.hasFinished()).findFirst();
+        if (running.isPresent()) {
+            return step(State.Restoring, running.get(), progress(running.get()), isStalled(running.get()));
+        }
+        if (repository().isEmpty()) {
+            return step(State.Waiting, missing(from), uuid.isPresent());
+        }
+        if (uuid.isEmpty()) {
+            return step(State.Waiting, "the repository is read when all nodes run", false);
+        }
+        SnapshotRepository repository = repository().get();
+        return currentChoice(repository, RecoveryState.request(uuid.get(), from))
+                .map(choice -> follow(choice, from, repository))
+                .orElseGet(() -> step(
+                        State.Waiting,
+                        "SnapshotRepository " + from.repositoryRef().name() + " has not been read yet"
+                                + Conditions.find(repository, "Ready")
+                                        .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
+                                        .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
+                                        .orElse(""),
+                        isStalled(repository)));
+    }
+
+    /** Only the result of a successful read counts: a repository that cannot be read is never empty. */
+    private static Optional<RecoveryChoice> currentChoice(SnapshotRepository repository, String request) {
+        return Conditions.find(repository, "Ready")
+                .filter(ready -> ConnectionReason.ClusterRestoring.isOf(ready)
+                        && repository.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
+                .map(ready -> repository.getStatus().recovery())
+                .filter(choice -> request.equals(choice.request()));
+    }
+
+    private Step follow(RecoveryChoice choice, RestoreFrom from, SnapshotRepository repository) {
+        boolean isCopy = repository.getSpec().readOnly();
+        if (Integer.valueOf(0).equals(choice.snapshots())) {
+            String none = "SnapshotRepository " + from.repositoryRef().name() + " has no snapshot";
+            if (!restores.isEmpty()) {
+                return step(
+                        State.Waiting,
+                        none + ", but an earlier attempt found one. Check its bucket and path" + GIVE_UP,
+                        true);
+            }
+            return (from.ifNone() == null ? isCopy : from.ifNone() == RestoreFrom.IfNone.Wait)
+                    ? step(
+                            State.Waiting,
+                            none + ". Check its bucket and path, take one, or set spec.restoreFrom.ifNone: StartEmpty",
+                            true)
+                    : step(State.StartedEmpty, none + ", so the cluster has started without data", false);
+        }
+        if (choice.snapshot() == null) {
+            return step(State.Waiting, choice.message() + GIVE_UP, true);
+        }
+        for (int attempt = 1; ; attempt++) {
+            String name = cluster.getMetadata().getName() + "-recovery-" + choice.request() + "-" + attempt;
+            Optional<Restore> failed = restores.stream()
+                    .filter(restore -> restore.getMetadata().getName().equals(name))
+                    .findFirst();
+            if (failed.isEmpty()) {
+                return new Step(
+                        new RecoveryStatus(
+                                State.Restoring, name, "starting the restore of snapshot " + choice.snapshot()),
+                        false,
+                        Optional.of(restore(name, choice, from, isCopy)));
+            }
+            if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), repository)) {
+                return step(State.Waiting, failed.get(), failure(failed.get(), choice), true);
+            }
+        }
+    }
+
+    private static boolean mayPassNextTime(Restore failed, SnapshotRepository repository) {
+        return repository.getStatus().doubt() == null
+                && Conditions.find(failed, SUCCEEDED)
+                        .filter(SnapshotReason.RestoreFailed::isOf)
+                        .isPresent();
+    }
+
+    private static String failure(Restore failed, RecoveryChoice choice) {
+        return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
+                + " was not restored: " + ShortText.of(result(failed), 450)
+                + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
+                + failed.getMetadata().getName()
+                + (choice.alternatives().isEmpty()
+                        ? ". There is no earlier snapshot"
+                        : ". For an earlier one, set spec.restoreFrom.before to its time: "
+                                + String.join(", ", choice.alternatives()))
+                + GIVE_UP;
+    }
+
+    private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
+        boolean withSecurity = Objects.requireNonNullElse(from.includeSecurity(), !isCopy);
+        Restore restore = new Restore();
+        restore.setMetadata(Ownership.metadata(cluster, name).build());
+        restore.setSpec(RestoreSpecBuilder.builder()
+                .clusterRef(new ClusterRef(cluster.getMetadata().getName()))
+                .repositoryRef(from.repositoryRef())
+                .snapshot(choice.snapshot())
+                .indices(
+                        choice.leftOut().isEmpty()
+                                ? List.of()
+                                : Stream.concat(
+                                                Stream.of("*", ".*"),
+                                                choice.leftOut().stream().map("-"::concat))
+                                        .toList())
+                .includeGlobalState(choice.globalState())
+                .featureStates(choice.featureStates().stream()
+                        .filter(feature -> withSecurity || !WITH_CREDENTIALS.contains(feature))
+                        .toList())
+                .lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
+                .verification(choice.counted() ? Verification.Counts : Verification.None)
+                .build());
+        return restore;
+    }
+
+    private static String progress(Restore restore) {
+        RestoreStatus status = Objects.requireNonNullElseGet(restore.getStatus(), RestoreStatus::none);
+        return (status.percent() == null ? "" : status.percent() + " % of ") + "snapshot "
+                + restore.getSpec().snapshot() + (status.eta() == null ? "" : ", about " + status.eta() + " left")
+                + ": " + Objects.requireNonNullElse(status.waitingFor(), result(restore));
+    }
+
+    private static String result(Restore restore) {
+        return Conditions.find(restore, SUCCEEDED).map(Condition::getMessage).orElse("the Restore starts");
+    }
+
+    /** A Restore that has failed and still sets its changes back may be followed by another attempt. */
+    private static boolean isStalled(CustomResource<?, ? extends HasConditions> resource) {
+        return Conditions.find(resource, ConditionType.Stalled.name())
+                .filter(stalled -> stalled.getStatus().equals("True") && !SnapshotReason.RestoreFailed.isOf(stalled))
+                .isPresent();
+    }
+
+    private Optional<SnapshotRepository> repository() {
+        return Optional.ofNullable(cluster.getSpec().restoreFrom())
+                .flatMap(from -> repositories.stream().filter(from::names).findFirst());
+    }
+
+    private static Step step(State state, String message, boolean isBlocked) {
+        return new Step(new RecoveryStatus(state, null, message), isBlocked, Optional.empty());
+    }
+
+    private static Step step(State state, Restore restore, String message, boolean isBlocked) {
+        return new Step(
+                new RecoveryStatus(state, restore.getMetadata().getName(), message), isBlocked, Optional.empty());
+    }
+}

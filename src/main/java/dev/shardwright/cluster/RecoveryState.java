@@ -1,0 +1,42 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.kubernetes.Digest;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What other controllers know about the recovery of a cluster.
+ *
+ * @param from spec.restoreFrom, if the cluster has formed with it and still has it
+ * @param isOpen whether the data is not back yet
+ */
+public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
+    public static final RecoveryState NONE = new RecoveryState(Optional.empty(), false, false);
+
+    static RecoveryState of(ReconcileResult result) {
+        return new RecoveryState(
+                result.backups()
+                        .recovery()
+                        .map(any -> result.cluster().getSpec().restoreFrom()),
+                result.awaitsData(),
+                !result.awaitsData()
+                        && result.backups()
+                                .recovery()
+                                .filter(recovery -> recovery.state() == RecoveryStatus.State.Restored)
+                                .isPresent());
+    }
+
+    /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */
+    public static String request(String clusterUuid, RestoreFrom from) {
+        return Digest.shortOf(List.of(clusterUuid, from));
+    }
+
+    /** The field, if the cluster waits for a snapshot of this repository. */
+    public Optional<RestoreFrom> awaited(SnapshotRepository repository) {
+        return from.filter(wanted -> isOpen && wanted.names(repository));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.shardwright.cluster.plan.bootstrap;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.Optional;
+
+/** The rule that an empty cluster never passes for the one that was lost. */
+public final class AwaitedData {
+    /** Annotation of the volume claims until the recovery has ended. It outlives the resource and its status. */
+    public static final String ANNOTATION = Names.GROUP + "/awaits-restore";
+
+    private AwaitedData() {}
+
+    /** Whether the cluster must not serve clients yet. Only a formation on empty volumes begins such a time. */
+    public static boolean isMissing(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap) {
+        boolean forms = !bootstrap.offer().isEmpty()
+                && seen.claims().stream().noneMatch(VolumeClaims::isLabelled)
+                && (cluster.getStatus() == null || cluster.getStatus().clusterUUID() == null);
+        return (forms && cluster.getSpec().restoreFrom() != null)
+                || recorded(cluster).map(recovery -> recovery.state().isOpen()).orElseGet(() -> seen.claims().stream()
+                        .anyMatch(AwaitedData::isMarked));
+    }
+
+    public static Optional<RecoveryStatus> recorded(ElasticCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(ElasticClusterStatus::recovery)
+                .filter(recovery -> recovery.state() != null);
+    }
+
+    public static boolean isMarked(PersistentVolumeClaim claim) {
+        return Labels.annotation(claim, ANNOTATION).isPresent();
+    }
+}

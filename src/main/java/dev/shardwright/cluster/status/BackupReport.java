@@ -1,0 +1,25 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.cluster.plan.problems.Problem;
+import java.util.Optional;
+
+/**
+ * What the backups of a cluster add to its status.
+ *
+ * @param problem why the recovery needs a user
+ * @param advice what a user should do about backups, although nothing is blocked
+ * @param newest a sentence about the newest snapshot, if the master nodes are lost
+ */
+public record BackupReport(
+        Optional<RecoveryStatus> recovery,
+        Optional<Problem> problem,
+        Optional<String> advice,
+        Optional<String> newest) {
+    public static final BackupReport NONE =
+            new BackupReport(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    String progress() {
+        return "spec.restoreFrom: " + recovery.map(RecoveryStatus::message).orElse("the data is not back yet");
+    }
+}

@@ -1,0 +1,99 @@
+package dev.shardwright.snapshot.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.elasticsearch.content.StoredSettings;
+import dev.shardwright.elasticsearch.data.DataApi;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What a restore changes in its cluster for a while. The settings are transient: the persistent ones of the user stay as
+ * they are, a restore of the global state does not replace them, and no snapshot has them.
+ *
+ * @param settings those to set. The cluster had none of them
+ * @param rate the limit on recoveries during the restore
+ * @param pausesPolicies whether ILM is stopped. It would delete old indices before they are counted
+ */
+record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPolicies) {
+    private static final String STREAM_LIFECYCLE = "data_streams.lifecycle.poll_interval";
+    private static final String NEVER = "3650d";
+
+    /**
+     * Decides on the changes. It has no side effects.
+     *
+     * @param configured the limit in the configuration of the nodes
+     * @param isIdle whether it is an ElasticCluster without other data
+     */
+    static ClusterTuning of(Restore restore, StoredSettings stored, Optional<String> configured, boolean isIdle) {
+        Optional<String> temporary = value(stored.temporary(), RecoveryRate.SETTING);
+        Optional<String> ofUser = temporary
+                .or(() -> value(stored.persistent(), RecoveryRate.SETTING))
+                .or(() -> configured);
+        Optional<String> wanted = Optional.ofNullable(restore.getSpec().maxBytesPerSec())
+                .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()))
+                .or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> isIdle && ofUser.isEmpty()))
+                // Such a value can be that of another Restore, so it could not be set back afterwards.
+                .filter(any -> temporary.isEmpty());
+        Map<String, String> settings = new TreeMap<>();
+        wanted.ifPresent(text -> settings.put(RecoveryRate.SETTING, text));
+        if (restore.recoversCluster() && !stored.temporary().containsKey(STREAM_LIFECYCLE)) {
+            settings.put(STREAM_LIFECYCLE, NEVER);
+        }
+        return new ClusterTuning(
+                settings, wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()), restore.recoversCluster());
+    }
+
+    boolean changesRate() {
+        return settings.containsKey(RecoveryRate.SETTING);
+    }
+
+    boolean changesNothing() {
+        return settings.isEmpty() && !pausesPolicies;
+    }
+
+    /** A refused setting is one that this server does not offer, and the restore works without it. */
+    void apply(TargetCluster cluster) {
+        settings.forEach((key, value) -> {
+            if (current(cluster, key).isEmpty()) {
+                cluster.ask(api -> api.putTransientSetting(key, Optional.of(value)));
+            }
+        });
+        if (pausesPolicies) {
+            cluster.require(api -> api.runLifecyclePolicies(false));
+        }
+    }
+
+    /** A value that a user has set meanwhile stays. */
+    void undo(TargetCluster cluster) {
+        settings.forEach((key, value) -> {
+            if (current(cluster, key).equals(Optional.of(value))) {
+                cluster.require(api -> api.putTransientSetting(key, Optional.empty()));
+            }
+        });
+        if (pausesPolicies) {
+            cluster.require(api -> api.runLifecyclePolicies(true));
+        }
+    }
+
+    /** The limit, if the restore has reached half of it. A slower one is held by something else. */
+    Optional<String> limitAfter(long bytes, Duration elapsed) {
+        RecoveryRate limit = new RecoveryRate(rate);
+        return elapsed.toSeconds() >= 5 && limit.timeFor(bytes).multipliedBy(2).compareTo(elapsed) >= 0
+                ? Optional.of(limit.describe())
+                : Optional.empty();
+    }
+
+    private static Optional<String> current(TargetCluster cluster, String key) {
+        return value(cluster.require(DataApi::storedSettings).temporary(), key);
+    }
+
+    private static Optional<String> value(Map<String, JsonNode> settings, String key) {
+        return Optional.ofNullable(settings.get(key)).map(JsonNode::asText);
+    }
+}

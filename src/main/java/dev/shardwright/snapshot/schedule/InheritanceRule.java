@@ -1,0 +1,65 @@
+package dev.shardwright.snapshot.schedule;
+
+import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which snapshots of a lost cluster become runs of a schedule, so that its retention deletes them in time. */
+final class InheritanceRule {
+    private InheritanceRule() {}
+
+    /** Only after a succession with the data, and only when the new cluster has a good snapshot of its own. */
+    static Optional<Change> change(ScheduleView view) {
+        String done = Optional.ofNullable(view.schedule().getStatus())
+                .map(SnapshotScheduleStatus::inheritedFrom)
+                .orElse("");
+        return view.repository()
+                .flatMap(EarlierSnapshots::in)
+                .filter(earlier -> earlier.succeeded() && earlier.restored() && !done.equals(earlier.writer()))
+                .filter(earlier -> view.repositoryState().isReady()
+                        && view.newestGood()
+                                .filter(run -> run.repository().equals(view.repositoryName())
+                                        && Timestamps.parse(earlier.newest())
+                                                .filter(run.due()::isAfter)
+                                                .isPresent())
+                                .isPresent())
+                .map(earlier -> new Change.Inherit(view.repository().orElseThrow(), earlier));
+    }
+
+    /** The Snapshots for those of the last writer, and of clusters that ran in its place before. Each finds its snapshot. */
+    static List<Snapshot> runs(SnapshotSchedule schedule, EarlierSnapshots earlier, List<SnapshotInfo> snapshots) {
+        Predicate<SnapshotInfo> ofWriter =
+                snapshot -> SnapshotMetadata.cluster(snapshot).equals(Optional.of(earlier.writer()));
+        Set<String> homes = snapshots.stream()
+                .filter(ofWriter)
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.metadata().get(SnapshotMetadata.HOME)))
+                .collect(Collectors.toSet());
+        return snapshots.stream()
+                .filter(ofWriter.or(
+                        snapshot -> homes.contains(snapshot.metadata().getOrDefault(SnapshotMetadata.HOME, ""))))
+                .filter(snapshot -> !SnapshotMetadata.cluster(snapshot).equals(Optional.of(earlier.foundBy())))
+                .flatMap(snapshot -> run(schedule, snapshot).stream())
+                .toList();
+    }
+
+    private static Optional<Snapshot> run(SnapshotSchedule schedule, SnapshotInfo snapshot) {
+        String name = SnapshotMetadata.resourceName(snapshot.name());
+        String uid = snapshot.metadata().getOrDefault(SnapshotMetadata.UID, "");
+        Optional<Snapshot> run = RunName.due(schedule.getMetadata().getName(), name)
+                .map(due -> Run.create(schedule, due))
+                .filter(created -> created.getMetadata().getName().equals(name));
+        run.ifPresent(created -> created.getMetadata().getAnnotations().putAll(Origin.annotation(created, uid)));
+        return run.filter(Origin::isCopy);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.shardwright.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapRule;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecoveryRuleTest {
+    private static final String FOUND =
+            "snapshots: 2, snapshot: new, counted: true, globalState: true, featureStates: [security, kibana, fleet], alternatives: [old]";
+
+    private final List<Restore> restores = new ArrayList<>();
+    private ElasticCluster cluster = cluster("");
+
+    private static ElasticCluster cluster(String more) {
+        return Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: backups}, " + more + "}\n");
+    }
+
+    private SnapshotRepository repository(boolean readOnly, String reason, String choice) {
+        return Serialization.unmarshal(
+                """
+        metadata: {name: backups, generation: 1}
+        spec: {clusterRef: {name: es}, readOnly: %s}
+        status:
+          conditions: [{type: Ready, status: Unknown, reason: %s, message: why, observedGeneration: 1}]
+          recovery: {request: "%s", %s}
+        """.formatted(
+                        readOnly,
+                        reason,
+                        RecoveryState.request(Fixtures.UUID, cluster.getSpec().restoreFrom()),
+                        choice),
+                SnapshotRepository.class);
+    }
+
+    private RecoveryRule.Step next(SnapshotRepository repository) {
+        return new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores).next();
+    }
+
+    private void end(RecoveryRule.Step step, String status, String reason) {
+        Restore restore = step.create().orElseThrow();
+        restore.setStatus(Serialization.unmarshal(
+                "finishedAt: x\nconditions: [{type: Succeeded, status: '%s', reason: %s, message: result}]"
+                        .formatted(status, reason),
+                RestoreStatus.class));
+        restores.add(restore);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, StartedEmpty",
+        "'', true, Waiting",
+        "'ifNone: Wait', false, Waiting",
+        "'ifNone: StartEmpty', true, StartedEmpty"
+    })
+    void emptyRepository(String field, boolean readOnly, State state) {
+        cluster = cluster(field);
+        assertThat(next(repository(readOnly, "ClusterRestoring", "snapshots: 0"))
+                        .status()
+                        .state())
+                .isEqualTo(state);
+    }
+
+    @Test
+    void onlyACurrentAndSuccessfulReadMeansEmpty() {
+        SnapshotRepository edited = repository(false, "ClusterRestoring", "snapshots: 0");
+        edited.getMetadata().setGeneration(2L);
+        assertThat(List.of(
+                        edited,
+                        repository(false, "BucketMissing", "snapshots: 0"),
+                        repository(false, "ClusterRestoring", "snapshots: 3"),
+                        repository(false, "ClusterRestoring", "")))
+                .allSatisfy(repository ->
+                        assertThat(next(repository).status().state()).isEqualTo(State.Waiting));
+        SnapshotRepository forLostCluster = repository(false, "ClusterRestoring", "snapshots: 0");
+        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.OTHER_UUID), List.of(forLostCluster), restores)
+                        .next()
+                        .status()
+                        .state())
+                .isEqualTo(State.Waiting);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false, 3", "'', true, 1", "'includeSecurity: true', true, 3", "'includeSecurity: false', false, 1"
+    })
+    void copyHasNoCredentials(String field, boolean readOnly, int features) {
+        cluster = cluster(field);
+        assertThat(next(repository(readOnly, "ClusterRestoring", FOUND))
+                        .create()
+                        .orElseThrow()
+                        .getSpec()
+                        .featureStates())
+                .contains("kibana")
+                .hasSize(features);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RestoreFailed, 3", "CountMismatch, 1"})
+    void failureStopsAndNamesEarlierSnapshots(String reason, int attempts) {
+        SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
+        for (int i = 0; i < attempts; i++) {
+            end(next(repository), "False", reason);
+        }
+        assertThat(next(repository).isBlocked()).isTrue();
+        assertThat(next(repository).create()).isEmpty();
+        assertThat(next(repository).status().message()).contains("to its time: old");
+        assertThat(next(repository(false, "ClusterRestoring", "snapshots: 0")).isBlocked())
+                .as("with a bucket that is empty now")
+                .isTrue();
+        restores.removeLast();
+        end(next(repository), "True", "Verified");
+        assertThat(next(repository).status().state()).isEqualTo(State.Restored);
+    }
+
+    @Test
+    void onlyEmptyVolumesAndMarkedOnesAwaitData() {
+        World kept = new World(cluster).claims(Optional.of(Fixtures.UUID));
+        assertThat(awaits(cluster, new World(cluster))).isTrue();
+        assertThat(awaits(Fixtures.cluster(), new World(cluster))).isFalse();
+        assertThat(awaits(Fixtures.formed(cluster), World.settled(cluster))).isFalse();
+        assertThat(awaits(cluster, kept)).isFalse();
+        assertThat(awaits(cluster, kept.annotateClaim("es-master-0", AwaitedData.ANNOTATION, "true")))
+                .as("without its status")
+                .isTrue();
+    }
+
+    private static boolean awaits(ElasticCluster resource, World world) {
+        return AwaitedData.isMissing(
+                resource,
+                world.observe(),
+                BootstrapRule.decide(BootstrapView.of(resource, world.observe(), Fixtures.NOW)));
+    }
+
+    @Test
+    void anotherUuidIsAcceptedOnlyIfTheOldOneIsNamed() {
+        ElasticCluster formed = Fixtures.formed(cluster);
+        Observation seen = World.settled(formed)
+                .facts(Fixtures.facts(Fixtures.known(Fixtures.OTHER_UUID, Fixtures.NODES, ClusterHealth.Status.GREEN)))
+                .observe();
+        for (String named : List.of("true", Fixtures.OTHER_UUID, Fixtures.UUID)) {
+            formed.getMetadata().setAnnotations(Map.of(BootstrapView.REPLACED_UUID, named));
+            BootstrapDecision decision = BootstrapRule.decide(BootstrapView.of(formed, seen, Fixtures.NOW));
+            assertThat(decision.problem().isEmpty()).isEqualTo(named.equals(Fixtures.UUID));
+            assertThat(decision.offer()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.shardwright.snapshot.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.trust.RepositoryReadiness;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A new cluster finds the snapshots of earlier ones. */
+class SuccessionTest {
+    private final RepositoryWorld world = new RepositoryWorld(Repositories.repo("backups"));
+
+    private FakeSnapshot taken(String name, int day, String cluster, String home, int indices) {
+        Instant start = Instant.parse("2026-01-%02dT02:00:00Z".formatted(day));
+        FakeSnapshot snapshot = new FakeSnapshot(
+                name,
+                new TreeMap<>(Map.of(
+                        SnapshotMetadata.CLUSTER,
+                        cluster,
+                        SnapshotMetadata.HOME,
+                        home,
+                        SnapshotMetadata.SELECTION,
+                        "*")),
+                start,
+                start.plusMillis(1500));
+        IntStream.range(0, indices)
+                .forEach(i -> snapshot.indices.put("i" + i, new FakeIndex("i" + i, "u" + i, 1, Map.of())));
+        world.cluster.snapshots.put(name, snapshot);
+        return snapshot;
+    }
+
+    private static RestoreFrom from(String more) {
+        return Serialization.unmarshal("repositoryRef: {name: backups}\n" + more, RestoreFrom.class);
+    }
+
+    private void spec(String more) {
+        world.resource.setSpec(Serialization.unmarshal(
+                "clusterRef: {name: es}\nfs: {location: /snap}\n" + more, SnapshotRepositorySpec.class));
+    }
+
+    private boolean writes() {
+        return !world.cluster.repositories.get("backups").settings().containsKey("readonly");
+    }
+
+    private RecoveryChoice choice(String more) {
+        List<SnapshotInfo> all = world.cluster.snapshots.values().stream()
+                .map(snapshot -> snapshot.info(Instant.MAX))
+                .toList();
+        return new RecoverySnapshotRule(
+                        from(more), Succession.newestFirst(all), Set.of(), snapshot -> snapshot.indices()
+                                .size())
+                .choose("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "here, true, '', true",
+        "here, false, '', false",
+        "there, true, '', false",
+        "there, true, 'succeeds: lost', true",
+        "there, true, 'succeeds: first', false",
+        "there, true, 'allowSecondWriter: true', false"
+    })
+    void writesOnlyAsSuccessorOfTheLastWriter(String home, boolean isRestored, String field, boolean writes) {
+        taken("a", 1, "first", "here", 2);
+        taken("b", 2, "lost", home, 2);
+        spec(field);
+        world.recovery = new RecoveryState(Optional.of(from("")), true, false);
+        world.reconcile();
+        assertThat(writes()).isFalse();
+        assertThat(world.resource.getStatus().recovery().snapshot()).isEqualTo("b");
+
+        world.recovery = new RecoveryState(Optional.of(from("")), false, isRestored);
+        world.reconcile();
+        assertThat(writes()).isEqualTo(writes);
+        assertThat(world.ready().getReason()).isEqualTo(writes ? "Verified" : "SecondWriter");
+    }
+
+    @Test
+    void withoutTheFieldARestoreComesFirst() {
+        taken("a", 1, "lost", "here", 2);
+        taken("b", 2, "lost", "here", 2);
+        world.reconcile();
+        assertThat(world.ready().getMessage())
+                .contains("2 snapshots", "2026-01-02T02:00:00Z", "a restore comes first", "\"succeeds\":\"lost\"");
+        assertThat(RepositoryReadiness.readBlocker(world.resource)).isEmpty();
+
+        spec("allowSecondWriter: true");
+        world.reconcile();
+        assertThat(writes()).isTrue();
+        assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
+        assertThat(world.resource.getStatus().earlier().succeeded()).isFalse();
+    }
+
+    @Test
+    void unreadableRepositoryOffersNothing() {
+        world.recovery = new RecoveryState(Optional.of(from("")), true, false);
+        world.operator.lose("snapshots");
+        world.reconcile();
+        assertThat(world.resource.getStatus().recovery()).isNull();
+    }
+
+    @Test
+    void choosesTheNewestCompleteSnapshotOfTheWholeCluster() {
+        taken("old", 1, "lost", "here", 4);
+        taken("whole", 2, "lost", "here", 4);
+        taken("unmarked", 3, "lost", "here", 1).metadata.remove(SnapshotMetadata.SELECTION);
+        taken("logs-20260104-020000-0123abcd", 4, "lost", "here", 3).metadata.put(SnapshotMetadata.SELECTION, "some");
+        taken("partial", 5, "lost", "here", 4).outcome = SnapshotInfo.State.PARTIAL;
+        assertThat(choice("").snapshot()).isEqualTo("whole");
+        assertThat(choice("").counted()).isFalse();
+        assertThat(choice("").alternatives()).containsExactly("old (2026-01-01T02:00:01Z)");
+        assertThat(choice("before: '2026-01-01T03:00:01+01:00'").snapshot()).isEqualTo("old");
+        assertThat(choice("schedule: logs").snapshot()).startsWith("logs-");
+        assertThat(List.of("schedule: lgos", "before: '2025-01-01T00:00:00Z'", "before: '2026-13-01T00:00:00Z'"))
+                .allSatisfy(field -> assertThat(choice(field).snapshot()).isNull());
+    }
+
+    @Test
+    void snapshotOfAnEmptySuccessorNeedsAChoice() {
+        taken("full", 1, "lost", "here", 9);
+        taken("empty", 3, "next", "here", 1);
+        assertThat(choice("").snapshot()).isNull();
+        assertThat(choice("").message()).contains("started empty", "full (2026-01-01T02:00:01Z)");
+        assertThat(choice("before: '2026-01-03T02:00:01Z'").snapshot()).isEqualTo("empty");
+        taken("restored", 2, "next", "here", 9);
+        assertThat(choice("").snapshot())
+                .as("of a cluster that had the data, and has shrunk")
+                .isEqualTo("empty");
+    }
+}
