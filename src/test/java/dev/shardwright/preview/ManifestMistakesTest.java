@@ -181,7 +181,7 @@ class ManifestMistakesTest {
                                 "update: {ignoreRules: [ClusterNotHealthy]}")
                         .replaceAll("replicas: .", "replicas: 1")
                         .replace("{limits: {memory: 16Gi}}", "{requests: {memory: 5Gi}, limits: {memory: 6Gi}}")
-                + REPOSITORY
+                + REPOSITORY.replace("clusterRef:", "allowSecondWriter: true, clusterRef:")
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *'")
                 + resource(
                         "IndexLifecycle",
@@ -206,7 +206,7 @@ class ManifestMistakesTest {
     void aClusterForProductionHasNoWarning() {
         String drill = "drill: {schedule: '0 5 * * 0', scratchIndices: {prefix: drill-}}";
 
-        CommandRun run = check(cluster("placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}")
+        CommandRun run = check(cluster("placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}", "restoreFrom: {repositoryRef: {name: r}}")
                 + REPOSITORY
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *', " + drill));
 

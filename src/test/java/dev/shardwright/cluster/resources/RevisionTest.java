@@ -287,7 +287,7 @@ class RevisionTest {
                 "update",
                 "paused",
                 "hibernate",
-                "takeover",
+                "takeover", "restoreFrom",
                 "certificates",
                 "transport",
                 "volumeRetention",

@@ -168,7 +168,7 @@ public record MasterMajority(boolean certain, String message) {
             }
             return text.append(
                             ". Otherwise delete no claim and restart no pod: they may have the last copy of the data."
-                                    + " Recover with them, or into a cluster of another name: docs/no-master.md")
+                                    + " Recover with them, or restore a snapshot into a cluster of another name: docs/no-master.md")
                     .toString();
         }
 
