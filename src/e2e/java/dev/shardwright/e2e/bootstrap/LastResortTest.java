@@ -68,7 +68,7 @@ class LastResortTest {
                 .as("while nodes run")
                 .isInstanceOf(IllegalStateException.class);
 
-        namespace.apply(manifest.put("/spec/hibernate", "true"));
+        namespace.apply(manifest.put("/hibernate", "true"));
         new Resources(namespace)
                 .await(ElasticCluster.class, "mixed", "Ready", "False", "Hibernated", Cluster.FORMATION);
         assertThatThrownBy(() -> Command.run(TOOL, namespace.name(), "mixed", "other", "mixed-node-0"))
@@ -79,7 +79,7 @@ class LastResortTest {
                 .doesNotContain("mixed-node-1");
         assertThat(Command.run(TOOL, namespace.name(), "mixed", old, "mixed-node-0"))
                 .contains("mixed-data-0: Node was successfully detached");
-        namespace.apply(manifest.put("/spec/hibernate", "false")).awaitGreen();
+        namespace.apply(manifest.put("/hibernate", "false")).awaitGreen();
 
         assertThat(cluster.uuid()).isNotEqualTo(old);
         assertThat(cluster.elastic().count("of-*")).isEqualTo(200);

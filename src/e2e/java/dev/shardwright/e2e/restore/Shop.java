@@ -37,7 +37,7 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
         return ClusterManifest.load(nodes == 1 ? "single" : "mixed")
                 .named(NAME)
                 .withoutTrial()
-                .put("/spec/restoreFrom", "{repositoryRef: {name: backups}, " + more + "}");
+                .put("/restoreFrom", "{repositoryRef: {name: backups}, " + more + "}");
     }
 
     /** All manifests, the cluster first. */
