@@ -85,7 +85,8 @@ final class IndexCalls {
                         List.of(
                                 "GET /_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
                                         + "&filter_path=persistent,transient,"
-                                        + "defaults.cluster%5C.routing%5C.allocation%5C.*," + "defaults.indices%5C.recovery%5C.max_bytes_per_sec,"
+                                        + "defaults.cluster%5C.routing%5C.allocation%5C.*,"
+                                        + "defaults.indices%5C.recovery%5C.max_bytes_per_sec,"
                                         + "defaults.cluster%5C.max_shards_per_node ",
                                 "GET /_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,"
                                         + "nodes.*.fs.total ",

@@ -206,7 +206,9 @@ class ManifestMistakesTest {
     void aClusterForProductionHasNoWarning() {
         String drill = "drill: {schedule: '0 5 * * 0', scratchIndices: {prefix: drill-}}";
 
-        CommandRun run = check(cluster("placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}", "restoreFrom: {repositoryRef: {name: r}}")
+        CommandRun run = check(cluster(
+                        "placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}",
+                        "restoreFrom: {repositoryRef: {name: r}}")
                 + REPOSITORY
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *', " + drill));
 

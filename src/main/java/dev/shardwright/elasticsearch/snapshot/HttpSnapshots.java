@@ -293,11 +293,10 @@ public interface HttpSnapshots extends SnapshotApi {
         Request<Done> request = Request.confirmed(
                 SERVER_TIMEOUTS,
                 es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged());
-        return client().askRefusable(
-                        Kind.SLOW,
-                        request.accepting(error -> error.status() == 400 || error.status() == 405
-                                ? Optional.of(new Done())
-                                : Optional.empty()));
+        return client().ask(request.accepting(error ->
+                        error.status() == 400 || error.status() == 405 ? Optional.of(new Done()) : Optional.empty())
+                .as(Kind.SLOW)
+                .refusable());
     }
 
     /** Other templates can have large mappings. If no name matches, the server answers 404 with an empty list. */

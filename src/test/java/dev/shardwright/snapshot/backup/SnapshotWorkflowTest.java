@@ -413,7 +413,9 @@ class SnapshotWorkflowTest {
         }
         assertEnded(world, "True", "Completed");
         assertThat(world.succeeded().getMessage())
-                .contains("not counted", "c (the number of documents before the snapshot is missing").as("the snapshot carries the count of a").doesNotContain("a (");
+                .contains("not counted", "c (the number of documents before the snapshot is missing")
+                .as("the snapshot carries the count of a")
+                .doesNotContain("a (");
         assertThat(world.counts().indices().get("a").isCounted()).isFalse();
     }
 
