@@ -67,7 +67,7 @@ e2e: jar ## Runs the most important end-to-end tests on real pods
 
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing
-	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)')
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)') $(E2E_ARGS)
 
 .PHONY: verify
 verify: ## Runs every check on the last commit, for hours, and continues where it was stopped. SHARD=1/2 runs half of them

@@ -79,10 +79,15 @@ class LastResortTest {
                 .doesNotContain("mixed-node-1");
         assertThat(Command.run(TOOL, namespace.name(), "mixed", old, "mixed-node-0"))
                 .contains("mixed-data-0: Node was successfully detached");
-        namespace.apply(manifest.put("/hibernate", "false")).awaitGreen();
+        namespace.apply(manifest.put("/hibernate", "false"));
 
+        // The health can be red: both copies of the security index may have been on the lost volumes.
+        Waiting.until(
+                "all documents",
+                Cluster.FORMATION,
+                cluster::progress,
+                () -> cluster.endpoints().size() == 4 && cluster.elastic().count("of-*") == 200);
         assertThat(cluster.uuid()).isNotEqualTo(old);
-        assertThat(cluster.elastic().count("of-*")).isEqualTo(200);
         Waiting.until(
                 "the new UUID on all claims", Cluster.FORMATION, cluster::progress, () -> cluster.claims().stream()
                         .allMatch(claim -> Labels.uuidAsLabel(cluster.uuid())

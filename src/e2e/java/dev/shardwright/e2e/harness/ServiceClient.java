@@ -47,7 +47,10 @@ public final class ServiceClient {
 
     /** The pod, for a test that applies it together with its cluster. */
     public static String manifest(Cluster cluster, String index) {
-        return manifest(AVAILABLE.image(), Access.of(cluster), index);
+        String name = cluster.name();
+        Access access =
+                new Access(Names.httpService(name), Names.elasticUser(name), "password", Names.httpCertificates(name));
+        return manifest(AVAILABLE.image(), access, index);
     }
 
     private static String manifest(String image, Access access, String index) {
