@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param own the record of the resource
  * @param others the records of the other resources that exist
+ * @param predecessors the resources of the same name in clusters whose snapshot was restored into this one
  */
-record OwnerRule(ContentRecord own, List<ContentRecord> others, Existing existing) {
+record OwnerRule(ContentRecord own, List<ContentRecord> others, List<String> predecessors, Existing existing) {
     private static final Comparator<ContentRecord> OLDEST_FIRST =
             Comparator.comparing(ContentRecord::since).thenComparing(ContentRecord::owner);
 
@@ -22,7 +23,7 @@ record OwnerRule(ContentRecord own, List<ContentRecord> others, Existing existin
     }
 
     boolean isOwner(Optional<String> mark) {
-        return mark.filter(owner()::equals).isPresent();
+        return mark.filter(name -> name.equals(owner()) || predecessors.contains(name)).isPresent();
     }
 
     /** Two records have an object only if both resources have started at the same time. Both then choose the same one. */
@@ -59,6 +60,6 @@ record OwnerRule(ContentRecord own, List<ContentRecord> others, Existing existin
     }
 
     OwnerRule with(ContentRecord next) {
-        return new OwnerRule(next, others, existing);
+        return new OwnerRule(next, others, predecessors, existing);
     }
 }

@@ -90,6 +90,19 @@ class ContentFromElsewhereTest {
         world.assertIdle();
     }
 
+    @Test
+    void aResourceOfTheSameNameContinuesInACopyInAnotherNamespace() {
+        String spec = OURS + "indices: {i: {}}";
+        ContentWorld production = new ContentWorld(spec);
+        production.settle();
+        asIfRestored(production);
+
+        ContentWorld staging = production.namesakeIn("staging", spec);
+        staging.settle();
+        assertThat(staging.state()).startsWith("Ready=True");
+        staging.assertIdle();
+    }
+
     private static void asIfRestored(ContentWorld world) {
         world.cluster.marks.replaceAll((name, text) -> text.replace(FakeElasticsearch.UUID, "another-cluster"));
     }

@@ -113,6 +113,12 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
         return other;
     }
 
+    ContentWorld namesakeIn(String namespace, String spec) {
+        ContentWorld other = namesake(spec);
+        other.resource.getMetadata().setNamespace(namespace);
+        return other;
+    }
+
     static ClusterContentSpec spec(String yaml) {
         String cluster = yaml.startsWith("external:") ? "" : "clusterRef: {name: es}\n";
         return Serialization.unmarshal(cluster + yaml, ClusterContentSpec.class);
