@@ -1,7 +1,6 @@
 # Pools for master nodes, a hot tier, a warm tier and a coordinating node. They show settings of elasticsearch.yml for all
 # pools and for one pool, and labels and an environment variable in podTemplate. The cluster has 6 nodes.
-# For production, increase the sizes and set spread: Required. With several zones, also set zoneKey: the
-# operator then needs an additional permission, kubectl apply -k deploy/zones.
+# For production, increase the sizes and set spread: Required. With several zones, also set zoneKey.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -30,7 +30,7 @@ rbac:
 
 # Permissions that only some features need: docs/security.md#what-the-operator-may-do
 permissions:
-  # Read Kubernetes nodes, for placement.zoneKey.
+  # Read Kubernetes nodes, for placement.zoneKey. With watchAllNamespaces, the operator may do that anyway.
   zones: false
   # Create and delete ElasticClusters, for drill.throwAwayCluster of a SnapshotSchedule.
   drillClusters: false

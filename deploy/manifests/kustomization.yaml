@@ -1,5 +1,5 @@
 # The operator for all namespaces: kubectl apply -k deploy/manifests
-# For a single namespace: deploy/namespaced. Permissions that only some features need: deploy/zones, deploy/drill-clusters,
+# For a single namespace: deploy/namespaced. Permissions that only some features need: deploy/drill-clusters,
 # deploy/lost-volumes, deploy/adopt-orphans, deploy/secure-settings-reload.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -12,3 +12,4 @@ resources:
   - ../crds
   - namespace.yaml
   - ../base
+  - ../hosts

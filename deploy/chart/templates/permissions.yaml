@@ -8,6 +8,9 @@
 {{- if .Values.rbac.create }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "base/cluster-role.yaml") }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "base/leader-election-role.yaml") }}
+{{- if .Values.watchAllNamespaces }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "hosts/cluster-role.yaml") }}
+{{- end }}
 {{- if .Values.permissions.zones }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "zones/cluster-role.yaml" "nodes" true) }}
 {{- end }}

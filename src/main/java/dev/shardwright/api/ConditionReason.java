@@ -192,6 +192,11 @@ public enum ConditionReason implements Reason {
             Stalled, "True", "kept volumes hold data, but the volumes of the master nodes are empty", Help.CLAIMS),
     ClusterIdentityChanged(
             Stalled, "True", "Elasticsearch reports another cluster UUID than the recorded one", Help.CLAIMS),
+    RequestsRefused(
+            Stalled,
+            "True",
+            "Elasticsearch refuses requests of the operator: a heap or a queue is full, or the license has expired",
+            "follow the message"),
     RecoveryBlocked(
             Stalled,
             "True",
@@ -292,6 +297,11 @@ public enum ConditionReason implements Reason {
             "Elasticsearch refuses the operator's user",
             "the Secret `<cluster>-operator-user` or `<cluster>-file-realm` was changed. Wait: nodes load the new"
                     + " files within about two minutes"),
+    LicenseExpired(
+            Ready,
+            "Unknown",
+            "the license has expired, so Elasticsearch does not report its health",
+            "`PUT /_license` with a new one, or `POST /_license/start_basic?acknowledge=true`"),
     Overloaded(Ready, "Unknown", "Elasticsearch rejects requests (429)", "reduce the load, or add nodes"),
     UnexpectedAnswer(
             Ready, "Unknown", "another error, or an answer that the operator cannot read", "see the log of the node"),

@@ -20,7 +20,7 @@ public record Placement(
         @JsonPropertyDescription("Label of Kubernetes nodes that names the zone: topology.kubernetes.io/zone,"
                 + " topology.kubernetes.io/region, or another one that the operator's administrator has"
                 + " allowed. When set, each pool is spread evenly over the zones and Elasticsearch keeps"
-                + " the copies of a shard in different zones. The operator needs an additional permission:"
+                + " the copies of a shard in different zones. An operator for one namespace needs an additional permission:"
                 + " deploy/zones.")
         String zoneKey) {
 

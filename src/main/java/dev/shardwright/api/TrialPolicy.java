@@ -4,6 +4,8 @@ package dev.shardwright.api;
 public enum TrialPolicy {
     /** A trial pod is started if the template has not run before. */
     Auto,
+    /** Like Auto, but a change that could not be tried waits. */
+    Required,
     /** Nodes restart without a trial. */
     Never
 }

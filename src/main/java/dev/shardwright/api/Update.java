@@ -57,7 +57,8 @@ public record Update(
         Integer stopDelaySeconds,
 
         @JsonPropertyDescription("Auto (the default): before the first running node stops for a changed pod template,"
-                + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. Never:"
+                + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. Required:"
+                + " a change that could not be tried waits too. Never:"
                 + " nodes restart without a trial.")
         TrialPolicy trial) {
 

@@ -7,8 +7,8 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
-import dev.shardwright.cluster.status.BackupReport;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.cluster.status.StatusAdditions;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.Rejection;
@@ -24,12 +24,12 @@ import java.util.Optional;
 /** Does the steps of the {@link RecoveryRule}, and collects what the status says about backups. */
 record ClusterBackups(KubernetesClient client, KubernetesApi api, ClusterReferences references) {
 
-    BackupReport follow(ReconcileResult result) {
+    StatusAdditions follow(ReconcileResult result) {
         ElasticCluster cluster = result.cluster();
         List<SnapshotRepository> repositories = references.repositories(cluster);
         Optional<String> uuid = result.plan().bootstrap().uuid();
         if (!result.awaitsData()) {
-            return new BackupReport(
+            return new StatusAdditions(
                     AwaitedData.recorded(cluster),
                     Optional.empty(),
                     BackupAdvice.of(cluster, uuid, repositories),
@@ -78,12 +78,12 @@ record ClusterBackups(KubernetesClient client, KubernetesApi api, ClusterReferen
                 .getItems();
     }
 
-    private static BackupReport waiting(String message, boolean isBlocked) {
+    private static StatusAdditions waiting(String message, boolean isBlocked) {
         return report(new RecoveryStatus(RecoveryStatus.State.Waiting, null, message), isBlocked);
     }
 
-    private static BackupReport report(RecoveryStatus status, boolean isBlocked) {
-        return new BackupReport(
+    private static StatusAdditions report(RecoveryStatus status, boolean isBlocked) {
+        return new StatusAdditions(
                 Optional.of(status),
                 isBlocked
                         ? Optional.of(

@@ -26,10 +26,12 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.OperatorSettings;
+import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.cache.BackgroundReads;
+import dev.shardwright.kubernetes.client.PermissionCheck;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.WorkloadEdits;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -96,6 +98,8 @@ final class ClusterWiring implements AutoCloseable {
                 new ClaimCheck(api, caches),
                 monitor,
                 settings.containerRegistry());
+        ClusterBackups backups = new ClusterBackups(client, api, references);
+        PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);
         ReconcileSteps steps = new ReconcileSteps(
                 clock,
                 new Observer(caches, externalState, deletions),
@@ -110,7 +114,9 @@ final class ClusterWiring implements AutoCloseable {
                         directory,
                         settings.reloadSecureSettings()),
                 executor,
-                new ClusterBackups(client, api, references)::follow,
+                result -> backups.follow(result)
+                        .orAdvice(Optional.of(OptionalPermission.LostVolumes.missing())
+                                .filter(any -> !lostVolumes.isSufficient(result.cluster(), result.now()))),
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);
     }

@@ -9,8 +9,8 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
-import dev.shardwright.cluster.status.BackupReport;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.cluster.status.StatusAdditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * The parts of a {@link Reconciliation} that read or change something outside of it.
  *
  * @param repositories gives the SnapshotRepositories of a cluster
- * @param backups does the next step of spec.restoreFrom
+ * @param additions does the next step of spec.restoreFrom
  */
 public record ReconcileSteps(
         InstantSource clock,
@@ -31,7 +31,7 @@ public record ReconcileSteps(
         Function<ElasticCluster, List<SnapshotRepository>> repositories,
         CredentialsSource credentials,
         PlanExecutor executor,
-        Function<ReconcileResult, BackupReport> backups,
+        Function<ReconcileResult, StatusAdditions> additions,
         Background background) {
 
     public interface CredentialsSource {

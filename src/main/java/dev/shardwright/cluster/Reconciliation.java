@@ -83,7 +83,7 @@ public final class Reconciliation {
                 state.unready().of(seen, plan, now),
                 now);
         ReconcileResult result =
-                state.progress().follow(acted.with(steps.backups().apply(acted)));
+                state.progress().follow(acted.with(steps.additions().apply(acted)));
 
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
@@ -99,7 +99,7 @@ public final class Reconciliation {
         }
         Optional<Duration> status = reporting.publish(result, state.statusPace());
         // The Services open in the reconcile after the one that has recorded the end of the recovery.
-        Optional<Duration> recovery = result.backups()
+        Optional<Duration> recovery = result.additions()
                 .recovery()
                 .filter(any -> result.awaitsData())
                 .map(next -> next.state().isOpen() ? WHILE_RECOVERING : SOON);

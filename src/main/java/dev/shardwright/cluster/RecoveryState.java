@@ -19,12 +19,12 @@ public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean 
 
     static RecoveryState of(ReconcileResult result) {
         return new RecoveryState(
-                result.backups()
+                result.additions()
                         .recovery()
                         .map(any -> result.cluster().getSpec().restoreFrom()),
                 result.awaitsData(),
                 !result.awaitsData()
-                        && result.backups()
+                        && result.additions()
                                 .recovery()
                                 .filter(recovery -> recovery.state() == RecoveryStatus.State.Restored)
                                 .isPresent());

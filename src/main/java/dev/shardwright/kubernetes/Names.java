@@ -152,6 +152,11 @@ public final class Names {
         return cluster + "-secure-settings";
     }
 
+    /** Changed secure settings, which the nodes get when their trial has passed. */
+    public static String nextSecureSettings(String cluster) {
+        return secureSettings(cluster) + "-next";
+    }
+
     /** The service account of the pods. It has no permissions, and its token is not mounted. */
     public static String serviceAccount(String cluster) {
         return cluster + "-nodes";

@@ -98,6 +98,7 @@ final class AdmissionRule {
                 Names.probeUser(cluster),
                 Names.fileRealm(cluster),
                 Names.secureSettings(cluster),
+                Names.nextSecureSettings(cluster),
                 UserNames.accounts(cluster));
         return !isOfOtherNamespace(user) && reserved.contains(user.secretName())
                 ? Optional.of("spec.secretName: " + user.secretName() + " is the name of a Secret of the cluster: use"

@@ -38,6 +38,11 @@ final class FaultInjector {
         world.deletions().delete(set, true);
     }
 
+    void crash(Pod pod) {
+        world.disturb(HOST_UNKNOWN);
+        world.kubelets().crash(pod);
+    }
+
     void deletePod(Pod pod) {
         world.disturb(POD_UNKNOWN);
         world.trace().count(Fault.DELETED_POD);

@@ -15,7 +15,9 @@ enum Incident {
     VOLUME_UNAVAILABLE(StorageIncidents::unavailable),
     RESIZE_SUCCEEDS(StorageIncidents::resizeSucceeds),
     RESIZE_FAILS(StorageIncidents::resizeFails),
-    SETTING_LEFT_BEHIND(SettingIncidents::leftBehind);
+    SETTING_LEFT_BEHIND(SettingIncidents::leftBehind),
+    FAULT_DURING_TRIAL(SecondFaults::duringTrial),
+    HEAP_FULL(SecondFaults::fullHeap);
 
     private final Plot plot;
 

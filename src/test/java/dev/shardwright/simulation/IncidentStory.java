@@ -11,12 +11,17 @@ import dev.shardwright.simulation.story.Specs;
 import dev.shardwright.simulation.story.User;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A story in which one {@link Incident} hits a running cluster. The seed determines everything that happens. */
 final class IncidentStory {
     static final long MINUTE = 60_000;
 
     private static final int ONE_IN = 5;
+    private static final List<Incident> SECOND = List.of(Incident.FAULT_DURING_TRIAL, Incident.HEAP_FULL);
+    private static final List<Incident> FIRST = Stream.of(Incident.values())
+            .filter(incident -> !SECOND.contains(incident))
+            .toList();
     private static final int FEWEST_HOSTS = 3;
     /** A person comes this long after an incident: later than the status must name it. */
     private static final long PERSON_COMES = 25 * MINUTE;
@@ -50,13 +55,16 @@ final class IncidentStory {
 
     /** Whether the story of a seed is of this kind. */
     static boolean has(long seed) {
-        return seed % ONE_IN == 1;
+        return seed % ONE_IN == 1 || seed % (2 * ONE_IN) == 3;
     }
 
     /** Runs the story of a seed. Successive seeds of this kind have each incident in turn. */
     static Simulation.Result run(long seed, boolean traced) {
         IncidentStory story = new IncidentStory(seed, ReconciliationFactory.REAL, traced);
-        Incident incident = List.of(Incident.values()).get(Math.floorMod(seed / ONE_IN, Incident.values().length));
+        // Second faults have seeds of their own, so that recorded seeds keep their stories.
+        Incident incident = seed % ONE_IN == 1
+                ? FIRST.get(Math.floorMod(seed / ONE_IN, FIRST.size()))
+                : SECOND.get(Math.floorMod(seed / (2 * ONE_IN), SECOND.size()));
         return Simulation.Result.of(story.world, () -> {
             story.world.trace().count(incident);
             story.world

@@ -6,7 +6,6 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
 import dev.shardwright.api.UpdateBuilder;
-import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.preview.PoolChange.Action;
@@ -19,7 +18,6 @@ import dev.shardwright.simulation.story.Specs;
 import dev.shardwright.simulation.story.User;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -222,10 +220,7 @@ final class PreviewStory {
                             .distinct()
                             .count()
                     == candidate.nodePools().size();
-            if (hasUniqueNames
-                    && candidate.totalReplicas() <= mostNodes
-                    && reusesNoName(next, candidate)
-                    && !upgradesMixedMasters(candidate)) {
+            if (hasUniqueNames && candidate.totalReplicas() <= mostNodes && reusesNoName(next, candidate)) {
                 next = candidate;
             }
         }
@@ -238,22 +233,6 @@ final class PreviewStory {
                 .map(Labels::pool)
                 .noneMatch(pool ->
                         spec.pool(pool).isEmpty() && candidate.pool(pool).isPresent());
-    }
-
-    /**
-     * The operator upgrades master-eligible nodes in any order, also if only some of them hold shards. The guarantee
-     * MastersLast requires more, and is not what these stories are about.
-     */
-    private boolean upgradesMixedMasters(ElasticClusterSpec spec) {
-        Collection<Pod> pods = pods().values();
-        Stream<Boolean> running = pods.stream()
-                .filter(pod -> Labels.label(pod, Labels.MASTER_ELIGIBLE).isPresent())
-                .map(pod -> Labels.label(pod, Labels.HOLDS_SHARDS).isPresent());
-        Stream<Boolean> wanted =
-                spec.nodePools().stream().filter(NodePool::isMasterEligible).map(NodePool::holdsShards);
-        return Stream.concat(running, wanted).distinct().count() > 1
-                && pods.stream().anyMatch(pod -> !Observation.versionOf(pod.getMetadata())
-                        .equals(spec.version()));
     }
 
     /** Whether the cluster gets the spec without the help of its user. */

@@ -149,6 +149,44 @@ class TrialStoriesTest {
     }
 
     @Test
+    void requiredTrialHoldsAChangeThatCouldNotBeTried() {
+        story(d -> {
+            List<String> before = nodes(d);
+            d.apply(spec(POOLS, "update: {trial: Required}")
+                    .replace("size: 1Gi}", "size: 1Gi}, podTemplate: {spec: {nodeSelector: {disk: none}}}"));
+            assertThat(d.awaitStalled("TrialFailed")).contains("is Required, but the trial pod was not scheduled");
+            d.advance(20 * MINUTE);
+            assertThat(nodes(d)).isEqualTo(before);
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void nodeThatATrialHoldsBackIsNotMissing() {
+        story(d -> {
+            d.apply(spec("master: 1, data: 3", MISTAKE));
+            d.awaitStalled("TrialFailed");
+            d.advance(MINUTE);
+            assertThat(d.world().resource().condition("Ready", "True")).isPresent();
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void clusterWakesAsItWasAfterAFailedTrial() {
+        story(d -> {
+            d.apply(spec(POOLS, MISTAKE));
+            d.awaitStalled("TrialFailed");
+            d.advance(MINUTE);
+            d.apply(spec(POOLS, MISTAKE, "hibernate: true"));
+            d.await("no pods", world -> world.store().list(Pod.class).isEmpty());
+            d.apply(spec(POOLS, MISTAKE));
+            d.await("all nodes", world -> world.elasticsearch().liveMembers().size() == 3);
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
     void pauseEndsATrial() {
         story(d -> {
             d.apply(spec(POOLS, SETTING));

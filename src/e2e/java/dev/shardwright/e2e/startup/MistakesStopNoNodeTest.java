@@ -36,8 +36,8 @@ class MistakesStopNoNodeTest {
     /** The API server refuses this change of a running pool. */
     private static final String OTHER_STORAGE = "a storage class that does not exist";
 
-    /** A trial pod that finds no host, or that has no such request, says nothing about the template. */
-    private static final Set<String> NOT_FOUND_BY_A_TRIAL =
+    /** The operator finds these by itself, so the message is not that of the scheduler. */
+    private static final Set<String> WITHOUT_A_PLACE =
             Set.of("a host that does not exist", "more processors than a host has");
 
     @Test
@@ -55,12 +55,13 @@ class MistakesStopNoNodeTest {
                 assertThatThrownBy(() -> namespace.apply(mistake.make(namespace, SINGLE, "node")))
                         .isInstanceOf(KubernetesClientException.class)
                         .hasMessageContaining("storageClassName");
-            } else if (!NOT_FOUND_BY_A_TRIAL.contains(mistake.name())) {
+            } else {
                 Condition stalled = makeAndAwaitReport(mistake, cluster);
                 Console.print("  " + mistake + ": " + stalled.getReason() + ": " + stalled.getMessage());
                 messages.assertThat(stalled.getReason()).as(mistake.name()).isEqualTo("TrialFailed");
                 messages.assertThat(stalled.getMessage())
-                        .containsPattern(mistake.cause())
+                        .containsPattern(
+                                WITHOUT_A_PLACE.contains(mistake.name()) ? "no host can take" : mistake.cause())
                         .contains(mistake.advice());
                 assertThat(cluster.is("Ready")).as("Ready with %s", mistake).isTrue();
                 takeBack(cluster);

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
+import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
@@ -88,6 +89,8 @@ public final class PlanExecutor {
         if (podsCanStart) {
             plan.pools().stream()
                     .filter(target -> !foreign.containsKey(target.name()))
+                    // A new pool would start with the earlier secure settings.
+                    .filter(target -> target.pool().isEmpty() || !keepsKeystore(cluster, plan, credentials))
                     .flatMap(target -> pools.statefulSet(target).stream())
                     .forEach(set -> apply(failures, cluster, seen, set));
             failures.addAll(foreign.values());
@@ -106,6 +109,10 @@ public final class PlanExecutor {
             elasticsearch.request(ResourceID.fromResource(cluster), plan.elasticsearchSteps());
         }
         return List.copyOf(failures);
+    }
+
+    private static boolean keepsKeystore(ElasticCluster cluster, Plan plan, Credentials credentials) {
+        return plan.trials().holdSecureSettings() && credentials.changesKeystore(cluster);
     }
 
     private PoolObjects pools(ElasticCluster cluster, Observation seen, Plan plan) {
@@ -159,7 +166,11 @@ public final class PlanExecutor {
     /** What a running cluster always needs: valid certificates, PodDisruptionBudgets, labels of volume claims. */
     private List<ApplyFailure> maintain(ElasticCluster cluster, Observation seen, Plan plan, Credentials credentials) {
         List<ApplyFailure> failures = new ArrayList<>();
-        secrets(failures, cluster, credentials);
+        secrets(
+                failures,
+                cluster,
+                credentials,
+                cluster.getSpec().update().trial() != TrialPolicy.Never && credentials.changesKeystore(cluster));
         failures.addAll(budgets.write(cluster, seen, plan));
         pools(cluster, seen, plan).withoutBootstrapSettings().forEach(set -> apply(failures, cluster, seen, set));
         failures.addAll(actions.execute(cluster, plan.actions()));
@@ -206,7 +217,7 @@ public final class PlanExecutor {
             Credentials credentials,
             PoolObjects pools) {
         followSpec(failures, cluster, Writer.BeforePods);
-        secrets(failures, cluster, credentials);
+        secrets(failures, cluster, credentials, keepsKeystore(cluster, plan, credentials));
         ClusterObjects objects = new ClusterObjects(cluster);
         if (!plan.bootstrap().offer().isEmpty() && failures.isEmpty()) {
             apply(failures, cluster, objects.bootstrap(plan.bootstrap().offer()));
@@ -223,8 +234,9 @@ public final class PlanExecutor {
     }
 
     /** In order, up to the first that fails: a certificate must not exist before its certificate authority. */
-    private void secrets(List<ApplyFailure> failures, ElasticCluster cluster, Credentials credentials) {
-        for (Secret secret : credentials.secrets()) {
+    private void secrets(
+            List<ApplyFailure> failures, ElasticCluster cluster, Credentials credentials, boolean keepsKeystore) {
+        for (Secret secret : credentials.toWrite(cluster, keepsKeystore)) {
             Optional<ApplyFailure> failure = applier.apply(
                     cluster,
                     DesiredObject.of(Secret.class, secret),

@@ -36,21 +36,25 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +89,7 @@ final class TrialRunner {
             for (Trial trial : trials.all()) {
                 switch (trial.step().orElse(null)) {
                     case Step.Start start -> starts.put(trial.pool(), start);
+                    case Step.Control(var before) -> control(trial.pool(), before);
                     case Step.Finish(var after) -> store(trial.pool(), after);
                     case Step.Reconsider(var before) -> reconsider(trial.pool(), before);
                     case null -> {}
@@ -105,23 +110,35 @@ final class TrialRunner {
     private void start(Map<NodePool, Step.Start> starts, Trials trials) {
         List<Replacement> replacements = new ArrayList<>();
         trials.all().forEach(trial -> replacements.addAll(replacements(trial.pool())));
-        List<NodePool> admitted = new ArrayList<>();
+        Map<NodePool, Optional<PlaceCheck.Lack>> admitted = new LinkedHashMap<>();
         starts.forEach((pool, start) -> {
+            Optional<PlaceCheck.Lack> lack =
+                    new PlaceCheck(api, seen).find(nodePod(pool).getSpec(), staying(pool));
             Optional<String> refusal = new Admission(api)
                     .refusal(nodePod(pool), runningPod(pool), replacements)
-                    .or(() -> missingClaim(pool));
+                    .or(() -> missingClaim(pool))
+                    .or(() -> lack.filter(PlaceCheck.Lack::isFinal).map(PlaceCheck.Lack::message));
             if (refusal.isPresent()) {
                 finish(pool, start, State.Failed, refusal.get());
-            } else if (start.needsPod()) {
-                admitted.add(pool);
+            } else if (start.needsPod() || lack.isPresent()) {
+                admitted.put(pool, lack);
             } else {
                 finish(pool, start, State.Passed, "");
             }
         });
-        for (NodePool pool : admitted) {
+        for (NodePool pool : admitted.keySet()) {
             Step.Start start = starts.get(pool);
-            Optional<String> obstacle = create(pool);
-            if (obstacle.isPresent()) {
+            Optional<PlaceCheck.Lack> lack = admitted.get(pool);
+            Pod node = triedPod(pool);
+            Optional<String> obstacle = create(
+                    pool,
+                    node,
+                    mayHaveOtherVersion(pool),
+                    trial -> lack.ifPresent(
+                            place -> TrialPod.askForPlace(trial, node, place.volume(), place.message())));
+            if (obstacle.isPresent() && lack.isPresent()) {
+                finish(pool, start, State.Failed, lack.get().message());
+            } else if (obstacle.isPresent()) {
                 finish(pool, start, State.Skipped, obstacle.get());
             } else if (lastResult(pool, start)
                     .filter(last -> !last.hasFailedInPod())
@@ -131,18 +148,26 @@ final class TrialRunner {
         }
     }
 
-    /** Creates the trial pod. Returns why there can be none. */
-    private Optional<String> create(NodePool pool) {
-        Pod node = nodePod(pool);
+    private void control(NodePool pool, TrialRecord before) {
+        StatefulSet set = seen.statefulSet(pool.name()).orElseThrow();
+        Pod node = nodePod(
+                pool, new Revision(Observation.revisionOf(set), set.getSpec().getTemplate()));
+        if (!TrialPod.canBeMadeOf(node)
+                || create(pool, node, false, trial -> TrialPod.asControl(cluster, pool, trial, node))
+                        .isPresent()) {
+            store(pool, before.afterControl(false));
+        }
+    }
+
+    /** Creates a trial pod. Returns why there can be none. */
+    private Optional<String> create(NodePool pool, Pod node, boolean checksVersion, Consumer<Pod> change) {
         Optional<String> need = ExclusiveNeeds.of(node.getSpec(), name -> read(new PersistentVolumeClaim(), name));
         if (need.isPresent()) {
             return Optional.of("each pod needs " + need.get());
         }
-        Pod trial = TrialPod.of(
-                cluster,
-                pool,
-                node,
-                new TrialPod.Circumstances(selectorKeys(), mayHaveOtherVersion(pool), inputs(node)));
+        Pod trial =
+                TrialPod.of(cluster, pool, node, new TrialPod.Circumstances(selectors(), checksVersion, inputs(node)));
+        change.accept(trial);
         try {
             caches.remember(Pod.class, api.create(trial), Optional.empty());
             LOG.info("created {} in {}", Names.withKind(trial), namespace());
@@ -166,7 +191,7 @@ final class TrialRunner {
     }
 
     private void reconsider(NodePool pool, TrialRecord before) {
-        if (!inputs(nodePod(pool)).equals(before.last().inputs())) {
+        if (!inputs(triedPod(pool)).equals(before.last().inputs())) {
             seen.trialPods().stream()
                     .filter(pod ->
                             pod.getMetadata().getUid().equals(before.last().pod()))
@@ -212,6 +237,27 @@ final class TrialRunner {
                 throw e;
             }
         }
+    }
+
+    /** The pod of a node, with the secure settings that the nodes get after the trial. */
+    private Pod triedPod(NodePool pool) {
+        String name = cluster.getMetadata().getName();
+        Pod node = nodePod(pool);
+        if (caches.own(Secret.class, cluster, Names.nextSecureSettings(name)).isPresent()) {
+            node.getSpec().getVolumes().stream()
+                    .map(Volume::getSecret)
+                    .filter(source ->
+                            source != null && Names.secureSettings(name).equals(source.getSecretName()))
+                    .forEach(source -> source.setSecretName(Names.nextSecureSettings(name)));
+        }
+        return node;
+    }
+
+    private List<Pod> staying(NodePool pool) {
+        return IntStream.range(0, pool.replicas())
+                .mapToObj(i -> seen.pod(Names.node(cluster.getMetadata().getName(), pool.name(), i)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Pod nodePod(NodePool pool) {
@@ -276,21 +322,26 @@ final class TrialRunner {
                                 && cluster.getSpec().version().equals(Observation.versionOf(pod.getMetadata())));
     }
 
-    private Set<String> selectorKeys() {
-        Set<String> keys = new HashSet<>();
-        for (Service service : api.list(Service.class, namespace())) {
-            if (service.getSpec().getSelector() != null) {
-                keys.addAll(service.getSpec().getSelector().keySet());
-            }
-        }
-        for (PodDisruptionBudget budget : api.list(PodDisruptionBudget.class, namespace())) {
-            LabelSelector selector = budget.getSpec().getSelector();
-            if (selector != null) {
-                keys.addAll(selector.getMatchLabels().keySet());
-                each(selector.getMatchExpressions()).forEach(expression -> keys.add(expression.getKey()));
-            }
-        }
-        return keys;
+    /** The anti-affinity of a running node also keeps other pods off its host. */
+    private List<LabelSelector> selectors() {
+        return Stream.of(
+                        api.list(Service.class, namespace()).stream()
+                                .map(service -> new LabelSelector(
+                                        List.of(), service.getSpec().getSelector())),
+                        api.list(PodDisruptionBudget.class, namespace()).stream()
+                                .map(budget -> budget.getSpec().getSelector()),
+                        Stream.concat(
+                                        seen.statefulSets().stream()
+                                                .map(set -> set.getSpec().getTemplate()),
+                                        seen.revisions().stream().flatMap(record -> Revision.template(record).stream()))
+                                .flatMap(template ->
+                                        Stream.ofNullable(template.getSpec().getAffinity()))
+                                .flatMap(affinity -> Stream.ofNullable(affinity.getPodAntiAffinity()))
+                                .flatMap(rules -> each(rules.getRequiredDuringSchedulingIgnoredDuringExecution()))
+                                .map(PodAffinityTerm::getLabelSelector))
+                .flatMap(selectors -> selectors)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Changes with each Secret and ConfigMap of a pod. The operator's file realm changes with each user, and is left out. */

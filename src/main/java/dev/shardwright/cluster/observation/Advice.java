@@ -73,6 +73,9 @@ public final class Advice {
             new Entry(
                     "storageclass\\S* \"[^\"]*\" not found",
                     "Create the StorageClass, or correct storage.storageClassName"),
+            new Entry(
+                    "PersistentVolume's node affinity|volume node affinity conflict",
+                    "The volume is bound to its host or zone: the pod must fit there. To move to other hosts, give the pool a new name"),
             new Entry("Insufficient ", "Add a host, or lower the requests in nodePools[].resources"),
             new Entry("anti-affinity|topology spread", "Add a host, or change spec.placement or the podTemplate"),
             new Entry(

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -29,6 +30,7 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
     private static final int STOPPED = 143;
 
     private static final Pattern JAVA_MEMORY_ERROR = Pattern.compile("java\\.lang\\.OutOfMemoryError: ([^\\n\"\\\\]*)");
+    private static final Pattern NO_CONSTANT = Pattern.compile("No enum constant [\\w.]+[.](\\w+)");
     private static final Pattern OF_HEAP = Pattern.compile("Java heap space|GC overhead");
     private static final Pattern OF_LOGGING = Pattern.compile("log4j\\.core\\.config\\.|LogConfigurator\\.configure");
     private static final Pattern OF_JAVA = Pattern.compile(
@@ -89,6 +91,15 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
             List<String> keys = PodFiles.indexSettings(pod);
             return Optional.of(
                     "a node does not accept index level settings" + (keys.isEmpty() ? "" : ": " + ShortList.of(keys)));
+        }
+        Matcher constant = NO_CONSTANT.matcher(detail);
+        if (constant.find()) {
+            return Optional.of(
+                    "a setting does not accept the value " + constant.group(1).toLowerCase(Locale.ROOT)
+                            + PodFiles.settingsWithValue(pod, constant.group(1)).stream()
+                                    .map(": "::concat)
+                                    .findFirst()
+                                    .orElse(""));
         }
         if (error.isEmpty() && exitCode() == BOOTSTRAP_CHECK) {
             return Optional.of("a bootstrap check failed"

@@ -2,7 +2,9 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.StateApi;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,8 @@ final class IndexSettingsReader {
     /** Users almost never change such an index. A changed number of replicas is known from the routing table. */
     private static final Duration KEPT_FOR = Duration.ofMinutes(10);
 
+    private static final int MOST_WITH_FULL_HEAP = 200;
+
     /** @param settings empty if they are not valid */
     private record Kept(Instant at, Optional<IndexInfo> settings) {}
 
@@ -28,16 +32,32 @@ final class IndexSettingsReader {
     /** The settings by index. An index whose settings cannot be read is missing. */
     Reply<Map<String, IndexInfo>> read(StateApi api, ShardTable shards, Instant now) {
         List<String> all = shards.indices();
-        return api.indices(all).then(ordinary -> {
-            Map<String, IndexInfo> known = new HashMap<>(ByName.of(ordinary, IndexInfo::name));
+        Reply<List<IndexInfo>> answer = api.indices(all);
+        if (answer instanceof Reply.Failure<List<IndexInfo>> failure
+                && ServerState.HeapFull.isNamedIn(failure.message())) {
+            // The cluster state is still served, but with mappings. Rules need the settings most for copies without a
+            // node.
+            List<String> needed = shards.all().stream()
+                    .filter(copy -> copy.node().isEmpty())
+                    .map(ShardCopy::index)
+                    .distinct()
+                    .limit(MOST_WITH_FULL_HEAP)
+                    .toList();
+            return keep(api, needed, now).then(done -> Reply.answer(withKept(Map.of(), shards)));
+        }
+        return answer.then(ordinary -> {
+            Map<String, IndexInfo> known = ByName.of(ordinary, IndexInfo::name);
             List<String> others =
                     all.stream().filter(name -> !known.containsKey(name)).toList();
-            return keep(api, others, now).then(done -> {
-                kept.forEach((name, index) -> index.settings.ifPresent(
-                        settings -> known.put(name, settings.withReplicas(shards.replicas(name)))));
-                return Reply.answer(Map.copyOf(known));
-            });
+            return keep(api, others, now).then(done -> Reply.answer(withKept(known, shards)));
         });
+    }
+
+    private Map<String, IndexInfo> withKept(Map<String, IndexInfo> read, ShardTable shards) {
+        Map<String, IndexInfo> known = new HashMap<>(read);
+        kept.forEach((name, index) ->
+                index.settings.ifPresent(settings -> known.put(name, settings.withReplicas(shards.replicas(name)))));
+        return Map.copyOf(known);
     }
 
     private Reply<Done> keep(StateApi api, List<String> names, Instant now) {

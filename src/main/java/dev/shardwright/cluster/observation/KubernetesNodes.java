@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.OptionalPermission;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -76,11 +77,7 @@ public final class KubernetesNodes implements AutoCloseable {
         if (!allowed.contains(key)) {
             return Optional.of(notAllowed(key, allowed));
         }
-        return started().isPresent()
-                ? Optional.empty()
-                : Optional.of("spec.placement.zoneKey: the operator has no permission to read Kubernetes nodes. Its"
-                        + " administrator can grant it: kubectl apply -k deploy/zones (see"
-                        + " docs/security.md)");
+        return started().isPresent() ? Optional.empty() : Optional.of(OptionalPermission.Zones.missing());
     }
 
     /** The message for a zone key that is not one of the allowed ones. */

@@ -36,15 +36,20 @@ public final class ObjectEvents {
     /** The claim only waits for its pod. Kubernetes repeats these every 15 seconds, and each would cause a reconcile. */
     private static final List<String> WAITING_FOR_POD = List.of("WaitForFirstConsumer", "WaitForPodScheduled");
 
-    private final InformerEventSource<Event, ElasticCluster> ofPods;
+    /** The reasons with which the Cluster Autoscaler and Karpenter announce a host for a pod. */
+    static final List<String> HOST_IS_COMING = List.of("TriggeredScaleUp", "Nominated");
+
+    private final List<InformerEventSource<Event, ElasticCluster>> ofPods = new ArrayList<>();
     private final InformerEventSource<Event, ElasticCluster> ofClaims;
 
     /** Creates the caches; the framework starts them. */
     public ObjectEvents(EventSourceContext<ElasticCluster> context, ChildCaches caches) {
         List<FieldSelector.Field> warnings = new ArrayList<>(List.of(new FieldSelector.Field("type", "Warning")));
         warnings.addAll(without(IN_POD_STATUS));
-        ofPods = source(Pod.class, warnings, context, caches);
-        ofClaims = source(PersistentVolumeClaim.class, without(WAITING_FOR_POD), context, caches);
+        ofPods.add(source("", Pod.class, warnings, context, caches));
+        HOST_IS_COMING.forEach(reason -> ofPods.add(
+                source(reason, Pod.class, List.of(new FieldSelector.Field("reason", reason)), context, caches)));
+        ofClaims = source("", PersistentVolumeClaim.class, without(WAITING_FOR_POD), context, caches);
     }
 
     private static List<FieldSelector.Field> without(List<String> reasons) {
@@ -54,7 +59,8 @@ public final class ObjectEvents {
     }
 
     public List<EventSource<?, ElasticCluster>> sources() {
-        return List.of(ofPods, ofClaims);
+        return Stream.<EventSource<?, ElasticCluster>>concat(ofPods.stream(), Stream.of(ofClaims))
+                .toList();
     }
 
     /** Implements {@link ExternalState#events}. */
@@ -62,7 +68,10 @@ public final class ObjectEvents {
         Map<String, List<ObjectEvent>> events = new HashMap<>();
         for (HasMetadata object : objects) {
             String uid = object.getMetadata().getUid();
-            List<Event> found = (object instanceof Pod ? ofPods : ofClaims).byIndex(BY_OBJECT, uid);
+            List<Event> found = (object instanceof Pod ? ofPods : List.of(ofClaims))
+                    .stream()
+                            .flatMap(source -> source.byIndex(BY_OBJECT, uid).stream())
+                            .toList();
             if (!found.isEmpty()) {
                 events.put(uid, lastOfEachReason(found));
             }
@@ -97,6 +106,7 @@ public final class ObjectEvents {
     }
 
     private static InformerEventSource<Event, ElasticCluster> source(
+            String prefix,
             Class<? extends HasMetadata> kind,
             List<FieldSelector.Field> more,
             EventSourceContext<ElasticCluster> context,
@@ -105,7 +115,7 @@ public final class ObjectEvents {
         fields.add(new FieldSelector.Field("involvedObject.kind", kind.getSimpleName()));
         InformerEventSource<Event, ElasticCluster> source = new InformerEventSource<>(
                 InformerConfigurations.on(Event.class, ElasticCluster.class)
-                        .withName(kind.getSimpleName() + "Events")
+                        .withName(prefix + kind.getSimpleName() + "Events")
                         .withFieldSelector(new FieldSelector(fields))
                         .withSecondaryToPrimaryMapper(event -> owner(kind, event, caches))
                         .build(),

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -35,6 +36,15 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
     private static final Pattern MISSING =
             Pattern.compile("(secret|configmap) \"[^\"]*\" not found|couldn't find key|references non-existent");
 
+    /** The scheduler names the first obstacle of each host. */
+    private static final Pattern NO_HOST_FITS = Pattern.compile(
+            "available: (\\d+ node\\(s\\) (didn't match Pod's node affinity/selector|had untolerated taint(\\(s\\)| \\{[^}]*}))(, )?)+([.]|$)");
+
+    private static final Pattern DISPLACED =
+            Pattern.compile("^(Terminated|NodeShutdown|Preempting):|^Evicted: .*The node (was low|had condition)");
+    private static final Pattern OF_CONFIGURATION =
+            Pattern.compile("setting|log4j2|Java does not start|bootstrap check|memory");
+
     /** The verdict on a pod that is not being deleted. */
     public static TrialVerdict of(Pod pod, Observation seen, Instant now) {
         Duration age = Duration.between(Timestamps.created(pod), now);
@@ -66,16 +76,13 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
             return failed(pod, Advice.join(condition.message(), "See kubectl describe pod " + name(pod)));
         }
         if (pod.getSpec().getNodeName() == null) {
-            String why = condition.message().isEmpty() ? "" : ": " + condition.message();
-            return age.compareTo(SCHEDULING) > 0
-                    ? skipped("the trial pod was not scheduled within a minute" + why)
-                    : running("the trial pod " + name(pod) + " waits for a host" + why);
+            return withoutHost(pod, condition.message(), seen, age);
         }
         String waits = PodWait.describe(pod, seen, now);
         if (MISSING.matcher(waits).find()) {
             return judged(pod, waits, age);
         }
-        if (age.compareTo(TrialPod.LIMIT) > 0) {
+        if (now.isAfter(placed(pod).plus(TrialPod.LIMIT))) {
             String cause = "Elasticsearch has not started within " + TrialPod.LIMIT.toMinutes() + " minutes";
             return failed(
                     pod,
@@ -85,9 +92,64 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
         return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
     }
 
+    /** Full hosts only prevent the trial. If no host fits at all, a node would get none either. */
+    private static TrialVerdict withoutHost(Pod pod, String ofScheduler, Observation seen, Duration age) {
+        String why = ofScheduler.isEmpty() ? "" : ": " + ofScheduler;
+        boolean isComing =
+                seen.eventsOf(pod).stream().anyMatch(event -> ObjectEvents.HOST_IS_COMING.contains(event.reason()));
+        if (age.compareTo(isComing ? TrialPod.LIMIT : SCHEDULING) <= 0) {
+            return running(
+                    "the trial pod " + name(pod) + " waits for a host" + (isComing ? " that an autoscaler adds" : why));
+        }
+        Optional<String> lack = Labels.annotation(pod, TrialPod.LACKS_PLACE)
+                .or(() -> Optional.of("no host fits the changed pods" + why)
+                        .filter(any -> NO_HOST_FITS.matcher(ofScheduler).find()));
+        return lack.map(message -> new TrialVerdict(State.Failed, message, true))
+                .orElseGet(() -> skipped(
+                        "the trial pod was not scheduled within " + (isComing ? "ten minutes" : "a minute") + why));
+    }
+
+    /** Whether the kubelet has ended the pod because of its host. That shows nothing. */
+    public static boolean wasDisplaced(Pod pod) {
+        return pod.getStatus() != null
+                && DISPLACED
+                        .matcher(pod.getStatus().getReason() + ": "
+                                + pod.getStatus().getMessage())
+                        .find();
+    }
+
+    /**
+     * Whether the failure may come from the differences between a trial pod and a node. A refused setting, a missing object or
+     * a failed step of the operator would also stop a node, even if the running template has the same fault.
+     */
+    public boolean mayBeOfTheTrial(Pod pod) {
+        return state == State.Failed
+                && tried(pod).stream()
+                        .anyMatch(container -> container.getState().getTerminated() != null
+                                && container.getState().getTerminated().getExitCode() != 0
+                                && (Names.CONTAINER.equals(container.getName())
+                                        ? !OF_CONFIGURATION.matcher(message).find()
+                                        : !TrialPod.isOfOperator(container.getName())));
+    }
+
+    /** Whether this verdict on a control pod is that failure. Times and names differ between two pods. */
+    public boolean isSameFailure(String other) {
+        return state == State.Failed && outline(message).equals(outline(other));
+    }
+
+    private static String outline(String text) {
+        return text.replace(TrialPod.CONTROL, "").replaceAll("(?<!exit code )\\b\\d+|(?<=T)\\d+", "");
+    }
+
     /** The times at which the verdict on a pod that does not change can become another one. */
     public static Stream<Instant> deadlines(Pod pod) {
-        return Stream.of(MISSING_OBJECT, SCHEDULING, PULLING, TrialPod.LIMIT).map(Timestamps.created(pod)::plus);
+        return Stream.concat(
+                Stream.of(MISSING_OBJECT, SCHEDULING, PULLING, TrialPod.LIMIT).map(Timestamps.created(pod)::plus),
+                Stream.of(placed(pod).plus(TrialPod.LIMIT)));
+    }
+
+    private static Instant placed(Pod pod) {
+        return NodeCondition.changed("PodScheduled", pod).orElseGet(() -> Timestamps.created(pod));
     }
 
     /** A sidecar only has to be created: that shows that its image and its variables exist. */

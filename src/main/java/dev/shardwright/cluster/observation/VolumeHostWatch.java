@@ -114,6 +114,10 @@ public final class VolumeHostWatch {
                                 .isEmpty());
     }
 
+    public static boolean isBoundToOneHost(PersistentVolume volume) {
+        return onlyHost(volume).isPresent();
+    }
+
     /** The only host on which a volume can be used; empty if there can be others. */
     static Optional<Host> onlyHost(PersistentVolume volume) {
         List<NodeSelectorTerm> alternatives = Optional.ofNullable(

@@ -141,10 +141,7 @@ public final class Planner {
 
     private static boolean hasTrials(ElasticCluster cluster, BootstrapDecision bootstrap) {
         ElasticClusterSpec spec = cluster.getSpec();
-        return spec.update().trial() != TrialPolicy.Never
-                && bootstrap.isOver()
-                && !spec.hibernate()
-                && !spec.takesOver();
+        return spec.update().trial() != TrialPolicy.Never && bootstrap.isOver() && !spec.takesOver();
     }
 
     /** Only a complete reading ends a change, because it also shows the capacity of the cluster. */

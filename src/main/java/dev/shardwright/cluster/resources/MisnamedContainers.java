@@ -3,16 +3,18 @@ package dev.shardwright.cluster.resources;
 import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Containers of a podTemplate that are meant to change the Elasticsearch container, but have another name. */
 final class MisnamedContainers {
-    private static final Set<String> OWN_INIT_CONTAINERS = Set.of(
+    static final Set<String> OWN_INIT_CONTAINERS = Set.of(
             Names.MAX_MAP_COUNT_CONTAINER,
             Names.PREPARE_CONTAINER,
             Names.PLUGINS_CONTAINER,
@@ -40,7 +42,28 @@ final class MisnamedContainers {
                 .filter(c -> (c.getImage() == null || isElasticsearch(c.getImage(), cluster)) && startsServer(c))
                 .map(c -> "container " + c.getName() + ": it would start a second Elasticsearch in each pod" + ADVICE
                         + ", or set a command");
-        return Stream.concat(withoutImage, servers).toList();
+        Stream<String> absent = each(pod.getInitContainers())
+                .filter(c -> c.getName() != null && c.getImage() == null && startsServer(c))
+                .flatMap(c -> whyAbsent(c.getName(), cluster)
+                        .map(why -> "init container " + c.getName() + ": there is none to change, because " + why
+                                + ". Remove it")
+                        .stream());
+        return Stream.of(withoutImage, servers, absent).flatMap(texts -> texts).toList();
+    }
+
+    private static Optional<String> whyAbsent(String name, ElasticCluster cluster) {
+        if (name.equals(Names.PLUGINS_CONTAINER) && cluster.getSpec().plugins().isEmpty()) {
+            return Optional.of("spec.plugins is empty");
+        }
+        if (name.equals(Names.MAX_MAP_COUNT_CONTAINER)
+                && cluster.getSpec().kernel().maxMapCount().mode() != MaxMapCount.Mode.InitContainer) {
+            return Optional.of("spec.kernel.maxMapCount.mode is not InitContainer");
+        }
+        boolean isLast = name.equals(LastInitContainer.name(KeystoreCheck.SCRIPT))
+                || name.equals(LastInitContainer.name(OperatorUsers.SCRIPT));
+        return isLast
+                ? Optional.of("it is added later if it is needed, with the settings of the container prepare")
+                : Optional.empty();
     }
 
     private static boolean isElasticsearch(String image, ElasticCluster cluster) {

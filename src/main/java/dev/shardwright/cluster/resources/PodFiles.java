@@ -148,4 +148,13 @@ public final class PodFiles {
             }
         }
     }
+
+    /** The names of the settings in the elasticsearch.yml of a pod that have this value, in upper or lower case. */
+    public static List<String> settingsWithValue(Pod pod, String value) {
+        return Pattern.compile("(?mi)^\"?([\\w.-]+)\"?: \"?" + Pattern.quote(value) + "\"?$")
+                .matcher(Labels.annotation(pod, Labels.FILE + SETTINGS).orElse(""))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
 }

@@ -46,6 +46,7 @@ final class PodTemplateConflicts {
                 .forEach(c -> conflicts.add("init container " + c.getName() + ": Elasticsearch does not see the plugins"
                         + " that it installs. Remove it, and use spec.plugins"));
         conflicts.addAll(MisnamedContainers.in(cluster, pod));
+        conflicts.addAll(FailingProbes.in(cluster, pod));
         StopHook.conflict(cluster, pod).ifPresent(conflicts::add);
         elasticsearch.ifPresent(container -> elasticsearch(conflicts, pool, container));
         return conflicts;

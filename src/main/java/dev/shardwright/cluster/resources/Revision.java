@@ -47,8 +47,9 @@ public record Revision(String hash, PodTemplateSpec template) {
             ElasticCluster cluster, NodePool pool, String hash, boolean secureSettings, String registry) {
         PodTemplateSpec own = PodTemplate.of(cluster, pool, cluster.getSpec().image(registry), hash, secureSettings);
         boolean zones = cluster.getSpec().placement().zoneKey() != null;
-        PodTemplateSpec template =
-                pool.podTemplate().isEmpty() ? own : ProtectedPodFields.keep(own, overlaid(own, pool), zones);
+        PodTemplateSpec template = pool.podTemplate().isEmpty()
+                ? own
+                : VolumeOwner.first(ProtectedPodFields.keep(own, overlaid(own, pool), zones));
         // These parts depend on what the podTemplate has changed.
         String version = cluster.getSpec().version();
         if (secureSettings && KeystoreCheck.repositoriesArePlugins(version)) {

@@ -2,16 +2,22 @@ package dev.shardwright.cluster.resources;
 
 import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.pods.SelectorMatch;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,12 +27,14 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +47,12 @@ import java.util.stream.Stream;
 public final class TrialPod {
     /** Within this time, images must be pulled, and Elasticsearch must start. */
     public static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** Annotation of a trial pod: why no host could take a node when the trial began. */
+    public static final String LACKS_PLACE = Names.GROUP + "/trial-lacks-place";
+
+    /** The end of the name of the pod that tries the running template, after the changed one has failed. */
+    public static final String CONTROL = "-control";
 
     /** Kubernetes ends the pod after this time, also if the operator is down. */
     private static final Duration LIFETIME = LIMIT.multipliedBy(2);
@@ -66,11 +80,11 @@ public final class TrialPod {
     /**
      * What a trial pod depends on besides the pod of a node.
      *
-     * @param selectorKeys the labels by which a Service or a PodDisruptionBudget of the namespace selects pods
+     * @param selectors those of Services, PodDisruptionBudgets and anti-affinities, which must not select it
      * @param checksVersion whether the image may have another version than the spec
      * @param inputs the value of {@link Labels#TRIAL_INPUTS}
      */
-    public record Circumstances(Set<String> selectorKeys, boolean checksVersion, String inputs) {}
+    public record Circumstances(List<LabelSelector> selectors, boolean checksVersion, String inputs) {}
 
     public static boolean is(Pod pod) {
         return Labels.label(pod, Labels.TRIAL_OF).isPresent();
@@ -92,11 +106,15 @@ public final class TrialPod {
         trial.setMetadata(metadata(cluster, pool, node, circumstances));
         PodSpec pod = trial.getSpec();
         standAside(pod);
+        // Scripts take the number of a node from the end of its host name.
+        pod.setHostname("trial-0");
         emptyVolumes(pod);
         if (circumstances.checksVersion()) {
             pod.getInitContainers().addFirst(versionCheck(pod, cluster.getSpec().version()));
         }
-        containers(pod).forEach(container -> adapt(container, node));
+        boolean countsProcessors = UserSettings.of(cluster, pool).entries().stream()
+                .anyMatch(entry -> entry.name().matches("node[.]processors|thread_pool[.].*[.]size"));
+        containers(pod).forEach(container -> adapt(container, node, countsProcessors));
         for (Container container : pod.getContainers()) {
             container.setStartupProbe(null);
             if (Names.CONTAINER.equals(container.getName())) {
@@ -111,10 +129,58 @@ public final class TrialPod {
         return trial;
     }
 
+    /**
+     * Lets a trial pod ask for the place that a node lacks, so that an autoscaler can bring such a host.
+     *
+     * @param volume the hosts that reach the volume of that node
+     */
+    public static void askForPlace(Pod trial, Pod node, Optional<NodeSelector> volume, String lack) {
+        trial.getMetadata().getAnnotations().put(LACKS_PLACE, lack);
+        PodSpec pod = trial.getSpec();
+        for (Container container : containers(pod)) {
+            containers(node.getSpec()).stream()
+                    .filter(same -> same.getName().equals(container.getName()))
+                    .forEach(same -> container.setResources(same.getResources()));
+        }
+        volume.map(reach -> SelectorMatch.required(pod)
+                        .map(own -> SelectorMatch.both(own, reach))
+                        .orElse(reach))
+                .ifPresent(hosts -> trial.setSpec(pod.edit()
+                        .editOrNewAffinity()
+                        .editOrNewNodeAffinity()
+                        .withRequiredDuringSchedulingIgnoredDuringExecution(hosts)
+                        .endNodeAffinity()
+                        .endAffinity()
+                        .build()));
+    }
+
+    /** A template of release e168811 has its settings in a ConfigMap, so a pod from it would join the cluster. */
+    public static boolean canBeMadeOf(Pod node) {
+        return Labels.annotation(node, file(PodFiles.SETTINGS)).isPresent();
+    }
+
+    /** Turns the trial pod of a running template into a control pod: it has the settings of that template, not of the spec. */
+    public static void asControl(ElasticCluster cluster, NodePool pool, Pod trial, Pod node) {
+        Map<String, String> files = node.getMetadata().getAnnotations();
+        Map<String, Object> running = YmlSettings.flatten(new KubernetesSerialization()
+                .unmarshal(files.get(file(PodFiles.SETTINGS)), new TypeReference<Map<String, Object>>() {}));
+        trial.getMetadata()
+                .getAnnotations()
+                .put(
+                        file(PodFiles.SETTINGS),
+                        TrialSettings.of(cluster, pool, running, files.containsKey(file(SeedHosts.FILE))));
+        trial.getMetadata().setName(trial.getMetadata().getName() + CONTROL);
+    }
+
     /** Whether a container of this trial pod has a lower memory limit than in a node. */
     public static boolean hasReducedLimit(Pod pod, String container) {
         String reduced = Labels.annotation(pod, Labels.TRIAL_REDUCED).orElse("");
         return List.of(reduced.split(",", -1)).contains(container);
+    }
+
+    public static boolean isOfOperator(String initContainer) {
+        return VERSION_CONTAINER.equals(initContainer)
+                || MisnamedContainers.OWN_INIT_CONTAINERS.contains(initContainer);
     }
 
     /** Whether Elasticsearch has less heap in this trial pod than in a node. */
@@ -135,14 +201,21 @@ public final class TrialPod {
         Map<String, String> labels = new HashMap<>(node.getMetadata().getLabels());
         labels.keySet().removeAll(Labels.of(name).keySet());
         labels.keySet().removeAll(NodePod.LABELS_OF_STATEFUL_SET);
-        labels.keySet().removeAll(circumstances.selectorKeys());
         labels.keySet().removeIf(key -> key.startsWith(Names.GROUP + "/"));
+        for (LabelSelector selector : circumstances.selectors()) {
+            if (SelectorMatch.match(selector, labels)) {
+                labels.keySet().removeAll(Copies.of(selector.getMatchLabels()).keySet());
+                each(selector.getMatchExpressions()).forEach(rule -> labels.remove(rule.getKey()));
+            }
+        }
         labels.put(Labels.MANAGED_BY, Names.OPERATOR);
         labels.put(Labels.TRIAL_OF, name);
 
         Map<String, String> annotations = new HashMap<>(node.getMetadata().getAnnotations());
         boolean hostsInFile = annotations.replace(file(SeedHosts.FILE), "") != null;
-        annotations.put(file(PodFiles.SETTINGS), TrialSettings.of(cluster, pool, hostsInFile));
+        annotations.put(
+                file(PodFiles.SETTINGS),
+                TrialSettings.of(cluster, pool, ElasticsearchYml.settings(cluster, pool), hostsInFile));
         annotations.put(file(PodFiles.HEAP), PodFiles.heapOptions(heap(pool)) + BOOTSTRAP_CHECKS);
         annotations.put(Labels.TRIAL_INPUTS, circumstances.inputs());
         annotations.put(Labels.TRIAL_REDUCED, String.join(",", reduced(pool, node.getSpec())));
@@ -241,7 +314,7 @@ public final class TrialPod {
     }
 
     /** Hooks and probes of users expect a node of the cluster: they wait for it, or take it out of the cluster. */
-    private static void adapt(Container container, Pod node) {
+    private static void adapt(Container container, Pod node, boolean countsProcessors) {
         container.setLifecycle(null);
         container.setLivenessProbe(null);
         container.setReadinessProbe(null);
@@ -260,7 +333,8 @@ public final class TrialPod {
             requests.putAll(resources.getRequests());
             limits.computeIfPresent("memory", (name, asked) -> atMost(asked, MEMORY));
             requests.computeIfPresent("memory", (name, asked) -> atMost(asked, MEMORY));
-            requests.computeIfPresent("cpu", (name, asked) -> atMost(asked, CPU_REQUEST));
+            // With a lower request, it could get a host with fewer processors than such settings need.
+            requests.computeIfPresent("cpu", (name, asked) -> countsProcessors ? asked : atMost(asked, CPU_REQUEST));
             resources.setLimits(limits);
             resources.setRequests(requests);
         }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.resources;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -35,8 +36,16 @@ public record TrialRecord(List<String> started, Result last) {
      * @param at when the result was found
      * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
      * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
+     * @param needsControl whether the running template must still be tried, to see whether the change is the cause
      */
-    public record Result(String revision, State state, String message, String at, String pod, String inputs) {
+    public record Result(
+            String revision,
+            State state,
+            String message,
+            String at,
+            String pod,
+            String inputs,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsControl) {
         public Result {
             message = Objects.toString(message, "");
             pod = Objects.toString(pod, "");
@@ -45,7 +54,7 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A result that no trial pod has shown. */
         public static Result withoutPod(String revision, State state, String message, Instant now) {
-            return new Result(revision, state, message, Timestamps.text(now), "", "");
+            return new Result(revision, state, message, Timestamps.text(now), "", "", false);
         }
 
         /** Whether Elasticsearch did not start in a trial pod. */
@@ -55,7 +64,7 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A copy of this result with the time at which it was found again. */
         Result confirmed(String time) {
-            return new Result(revision, state, message, time, pod, inputs);
+            return new Result(revision, state, message, time, pod, inputs, false);
         }
 
         public Instant time() {
@@ -104,6 +113,23 @@ public record TrialRecord(List<String> started, Result last) {
         }
         TrialRecord next = new TrialRecord(started, result);
         return result.state() == State.Passed ? next.withStarted(List.of(result.revision())) : next;
+    }
+
+    /** The record after the running template was tried too, or could not be. */
+    public TrialRecord afterControl(boolean failsAlike) {
+        return new TrialRecord(
+                started,
+                failsAlike
+                        ? new Result(
+                                last.revision,
+                                State.Skipped,
+                                "the trial cannot judge the change, because the running template fails it in the same way. A container can check the variable SHARDWRIGHT_TRIAL: "
+                                        + last.message,
+                                last.at,
+                                last.pod,
+                                last.inputs,
+                                false)
+                        : last.confirmed(last.at));
     }
 
     public TrialRecord withoutResult() {

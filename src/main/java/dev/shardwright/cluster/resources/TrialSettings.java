@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.kubernetes.pods.YmlSettings;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,8 +22,8 @@ final class TrialSettings {
     private TrialSettings() {}
 
     /** @param hostsInFile whether the prepare script adds the settings for a file with seed hosts */
-    static String of(ElasticCluster cluster, NodePool pool, boolean hostsInFile) {
-        Map<String, Object> settings = ElasticsearchYml.settings(cluster, pool);
+    static String of(ElasticCluster cluster, NodePool pool, Map<String, Object> ofNode, boolean hostsInFile) {
+        Map<String, Object> settings = new LinkedHashMap<>(ofNode);
         settings.keySet().removeIf(name -> name.startsWith("discovery.") || name.startsWith(CACHE));
         settings.put("cluster.name", cluster.clusterName() + "-trial");
         settings.put("network.host", LOOPBACK);

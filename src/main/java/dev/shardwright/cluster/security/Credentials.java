@@ -11,6 +11,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.UserNames;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -81,6 +82,41 @@ public record Credentials(
                         Names.fileRealm(cluster.getMetadata().getName()))
                 .filter(secret -> Ownership.isOurs(cluster, secret));
         return new RealmSecret(cluster, realm, operatorPassword).withoutRevoked(valid);
+    }
+
+    /** Whether nodes mount secure settings, and the desired ones need new pods. */
+    public boolean changesKeystore(ElasticCluster cluster) {
+        OptionalInt mounted = SecureSettings.of(
+                        cluster,
+                        stored.apply(Names.secureSettings(cluster.getMetadata().getName())))
+                .generation();
+        return mounted.isPresent() && secureSettingsGeneration.orElse(0) > mounted.getAsInt();
+    }
+
+    /**
+     * The Secrets to write. The operator cannot delete the one for trials, so it keeps it up to date.
+     *
+     * @param keepsKeystore whether changed secure settings go only into that one, so that a node still starts as it was
+     */
+    public List<Secret> toWrite(ElasticCluster cluster, boolean keepsKeystore) {
+        String next = Names.nextSecureSettings(cluster.getMetadata().getName());
+        List<Secret> all = new ArrayList<>();
+        for (Secret secret : secrets) {
+            boolean isKeystore = secret.getMetadata()
+                    .getName()
+                    .equals(Names.secureSettings(cluster.getMetadata().getName()));
+            if (isKeystore && (keepsKeystore || stored.apply(next).isPresent())) {
+                all.add(secret.edit()
+                        .editMetadata()
+                        .withName(next)
+                        .endMetadata()
+                        .build());
+            }
+            if (!isKeystore || !keepsKeystore) {
+                all.add(secret);
+            }
+        }
+        return all;
     }
 
     public Credentials withProblem(Problem problem) {

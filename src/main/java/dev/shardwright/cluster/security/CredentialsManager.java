@@ -67,10 +67,19 @@ public final class CredentialsManager {
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         CertificateManager.Result certificates =
                 new CertificateManager(cluster, existing, userSecrets, userConfigMaps, checks, now).reconcile(loaded);
-        Optional<Secret> entries = existing.apply(Names.secureSettings(name));
+        Optional<Secret> ofNodes = existing.apply(Names.secureSettings(name));
+        SecureSettings mounted = SecureSettings.of(cluster, ofNodes);
+        Optional<Secret> onTrial = existing.apply(Names.nextSecureSettings(name))
+                .filter(next -> SecureSettings.of(cluster, Optional.of(next)).changes() > mounted.changes());
+        Optional<Secret> entries = onTrial.or(() -> ofNodes);
         SecureSettings secure = keystore.next(
                 SecureSettings.of(cluster, entries),
                 SecureSettings.merge(cluster, entries, userSecrets, repositories, running, reload, now));
+        if (onTrial.isPresent()
+                && mounted.secret().isPresent()
+                && secure.entries().equals(mounted.entries())) {
+            secure = secure.backTo(mounted);
+        }
         List<Problem> problems = new ArrayList<>(certificates.problems());
         problems.addAll(secure.problems());
         List<Problem> warnings = new ArrayList<>(certificates.warnings());

@@ -85,7 +85,11 @@ final class ConditionMessages {
                 "Elasticsearch does not answer in time (it hangs or is overloaded)" + since + pollFailure.message();
             case TLS -> "the TLS connection to Elasticsearch fails" + since + pollFailure.message();
             case UNAUTHORIZED, FORBIDDEN ->
-                "Elasticsearch does not accept the operator's user" + since + pollFailure.message();
+                (RefusedRequests.isOfLicense(pollFailure)
+                                ? "Elasticsearch refuses requests"
+                                : "Elasticsearch does not accept the operator's user")
+                        + since
+                        + pollFailure.message();
             case NO_MASTER -> "the nodes answer, but no master is elected" + since + pollFailure.message();
             case BLOCKED -> "a block in Elasticsearch refuses a request" + since + pollFailure.message();
             case BUSY -> "Elasticsearch is overloaded and rejects requests" + since + pollFailure.message();

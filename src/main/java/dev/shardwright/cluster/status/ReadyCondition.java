@@ -53,7 +53,7 @@ final class ReadyCondition {
             return condition(
                     report,
                     ConditionReason.Recovering,
-                    ConditionMessages.withMissing(report, report.backups().progress()));
+                    ConditionMessages.withMissing(report, report.additions().progress()));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());
@@ -70,7 +70,7 @@ final class ReadyCondition {
         return condition(
                 report,
                 ConditionReason.AllNodesReady,
-                (report.wanted() == 1 ? "the node is" : "all " + report.wanted() + " nodes are") + " in the cluster; "
+                (report.members() == 1 ? "the node is" : "all " + report.members() + " nodes are") + " in the cluster; "
                         + ConditionMessages.of(facts.get())
                         + ConditionMessages.blockedWrites(facts.get())
                                 .map(why -> "; Elasticsearch refuses writes: see the condition Stalled")
@@ -113,7 +113,10 @@ final class ReadyCondition {
             case TIMED_OUT -> ConditionReason.TimedOut;
             case NO_MASTER -> ConditionReason.NoMaster;
             case TLS -> ConditionReason.CertificateNotTrusted;
-            case UNAUTHORIZED, FORBIDDEN -> ConditionReason.Unauthorized;
+            case UNAUTHORIZED, FORBIDDEN ->
+                RefusedRequests.isOfLicense(pollFailure)
+                        ? ConditionReason.LicenseExpired
+                        : ConditionReason.Unauthorized;
             case BUSY -> ConditionReason.Overloaded;
             case UNAVAILABLE, SERVER_ERROR, UNEXPECTED, MALFORMED, BLOCKED -> ConditionReason.UnexpectedAnswer;
         };

@@ -20,6 +20,7 @@ import dev.shardwright.cluster.plan.checks.SpecComparison;
 import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.volumes.VolumeAttributes;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
@@ -59,7 +60,7 @@ public record ReconcileResult(
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
         Optional<Instant> lastProgress,
-        BackupReport backups,
+        StatusAdditions additions,
         Instant now) {
 
     /** Later ends of certificates are left to a later reconcile: a requeue replaces the hourly one. */
@@ -88,7 +89,7 @@ public record ReconcileResult(
                 capacity,
                 unreadySince,
                 Optional.empty(),
-                BackupReport.NONE,
+                StatusAdditions.NONE,
                 now);
     }
 
@@ -104,11 +105,11 @@ public record ReconcileResult(
                 capacity,
                 unreadySince,
                 Optional.of(last),
-                backups,
+                additions,
                 now);
     }
 
-    public ReconcileResult with(BackupReport report) {
+    public ReconcileResult with(StatusAdditions report) {
         return new ReconcileResult(
                 cluster,
                 seen,
@@ -248,11 +249,13 @@ public record ReconcileResult(
         return seen.elasticsearch().isShortOutage(now, UsableFacts.SHORT_OUTAGE);
     }
 
-    /** The nodes in the spec that are not members of the cluster. */
+    /** The nodes in the spec that are not members of the cluster. An additional one that a trial holds back is not missing. */
     List<NodePlan> missing() {
         return plan.nodes().stream()
                 .filter(ReconcileResult::isWanted)
                 .filter(n -> n.state() != State.Member)
+                .filter(n -> n.intent() != NodePlanStatus.Intent.Create
+                        || !n.blockedBy().equals(Optional.of(NodeRule.TrialNotPassed)))
                 .toList();
     }
 

@@ -61,7 +61,7 @@ final class StalledCondition {
                 ConditionType.Stalled,
                 first.reason(),
                 first.message()
-                        + report.backups().newest().map(text -> ". " + text).orElse(""));
+                        + report.additions().newest().map(text -> ". " + text).orElse(""));
     }
 
     /** The first problem that is known without the time of the last progress. */
@@ -93,15 +93,16 @@ final class StalledCondition {
                     refused.getFirst().reason().orElseThrow(),
                     refused.stream().map(ApplyFailure::message).collect(joining("; ")));
         }
-        if (report.backups().problem().isPresent()) {
-            return report.backups().problem();
+        if (report.additions().problem().isPresent()) {
+            return report.additions().problem();
         }
         Optional<Problem> failedTrial =
                 TrialReport.failure(report.plan().trials().toStatus());
         if (failedTrial.isPresent()) {
             return failedTrial;
         }
-        Optional<Problem> refusedStep = FailedStep.problem(report.seen(), report.plan());
+        Optional<Problem> refusedStep =
+                RefusedRequests.of(report).or(() -> FailedStep.problem(report.seen(), report.plan()));
         if (refusedStep.isPresent()) {
             return refusedStep;
         }
@@ -186,7 +187,7 @@ final class StalledCondition {
     private static Optional<Problem> advice(ReconcileResult report) {
         boolean staysRed = ConditionReason.HealthRed.isOf(ReadyCondition.of(report)) && !Progress.isUnderWay(report);
         return Stream.of(
-                        report.backups().advice(),
+                        report.additions().advice(),
                         report.credentials().warnings().stream()
                                 .findFirst()
                                 .map(warning -> "see the condition CredentialsValid: " + warning.reason()),
@@ -217,6 +218,7 @@ final class StalledCondition {
                         unready,
                         KubernetesWaits.deadlines(report),
                         NoProgress.deadline(report).stream(),
+                        RefusedRequests.deadline(report).stream(),
                         PlannedChange.deadline(report).stream())
                 .flatMap(moments -> moments);
     }

@@ -73,7 +73,7 @@ public final class StatusReport {
                 LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
                         .orElse(null),
                 report.plan().snapshots().since().map(Timestamps::text).orElse(null),
-                report.backups().recovery().orElse(null));
+                report.additions().recovery().orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
@@ -199,7 +199,9 @@ public final class StatusReport {
             }
             if (report.awaitsData()) {
                 return reconciling(
-                        report, ConditionReason.ChangesPending, report.backups().progress());
+                        report,
+                        ConditionReason.ChangesPending,
+                        report.additions().progress());
             }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
@@ -278,7 +280,7 @@ public final class StatusReport {
                 .or(() -> report.plan().snapshots().hibernation())
                 .or(() -> changingVolumes(report))
                 .or(() -> report.awaitsData()
-                        ? Optional.of(report.backups().progress())
-                        : report.backups().advice());
+                        ? Optional.of(report.additions().progress())
+                        : report.additions().advice());
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.RawError;
+import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.answer.StrictJson;
 import dev.shardwright.elasticsearch.http.Request;
 import java.time.Instant;
@@ -24,6 +25,9 @@ final class ShutdownRequests {
 
     /** Elasticsearch refuses this read like a change while the cluster is read-only. */
     private static Optional<Shutdowns> withoutRecords(RawError error) {
+        if (ServerState.of(error).equals(Optional.of(ServerState.HeapFull))) {
+            return Optional.of(new Shutdowns.Refused());
+        }
         if (error.isBlock()) {
             return Optional.of(new Shutdowns.Blocked());
         }

@@ -12,6 +12,9 @@ public sealed interface Shutdowns {
     /** The cluster is read-only, so Elasticsearch does not show the registrations. There may be some. */
     record Blocked() implements Shutdowns {}
 
+    /** The heap is full, so Elasticsearch neither shows nor accepts registrations. There may be some. */
+    record Refused() implements Shutdowns {}
+
     record Registered(List<Entry> entries) implements Shutdowns {}
 
     /**

@@ -1,11 +1,13 @@
 package dev.shardwright.elasticsearch.http;
 
 import co.elastic.clients.transport.TransportException;
+import dev.shardwright.elasticsearch.answer.AccessRefusal;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.answer.RawError;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.answer.StrictJson;
 import dev.shardwright.elasticsearch.aws.AwsCredentialsSource;
 import dev.shardwright.kubernetes.ShortText;
@@ -80,9 +82,12 @@ final class Failures {
                         + type.map(name -> " (" + name + ")").orElse("")
                         + (quoted
                                 ? ": " + PlainText.of(error.reason())
-                                : error.access()
-                                                .map(why -> ": " + why.message())
-                                                .orElse("") + "."));
+                                : ServerState.of(error)
+                                                .map(ServerState::describe)
+                                                .or(() -> error.access().map(AccessRefusal::message))
+                                                .map(": "::concat)
+                                                .orElse("")
+                                        + "."));
     }
 
     /** The text of the server is not shown, so the message is the same each time. */

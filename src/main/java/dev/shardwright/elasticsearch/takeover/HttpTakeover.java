@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
@@ -85,7 +86,12 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                                 FailureKind.BLOCKED,
                                 "The cluster is read-only. Set cluster.blocks.read_only and cluster.blocks.read_only_allow_delete"
                                         + " to null.")
-                        : Reply.answer(shutdowns));
+                        : shutdowns instanceof Shutdowns.Refused
+                                ? Reply.failure(
+                                        FailureKind.BUSY,
+                                        "Elasticsearch refuses requests, because " + ServerState.HeapFull.describe()
+                                                + ".")
+                                : Reply.answer(shutdowns));
     }
 
     private Reply<JsonNode> settings() {

@@ -2,6 +2,7 @@ package dev.shardwright.kubernetes.apply;
 
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -69,7 +70,20 @@ public final class ClientKubernetesApi implements KubernetesApi {
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
-        return client.resources(kind).inNamespace(namespace).list().getItems();
+        return (namespace == null
+                        ? client.resources(kind)
+                        : client.resources(kind).inNamespace(namespace))
+                .list()
+                .getItems();
+    }
+
+    @Override
+    public List<Pod> podsOn(String host) {
+        return client.pods()
+                .inAnyNamespace()
+                .withField("spec.nodeName", host)
+                .list()
+                .getItems();
     }
 
     @Override

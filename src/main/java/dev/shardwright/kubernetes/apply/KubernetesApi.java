@@ -2,6 +2,7 @@ package dev.shardwright.kubernetes.apply;
 
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,11 @@ public interface KubernetesApi {
     /** Asks the API server in a dry run whether it would create the object. */
     void dryRunCreation(HasMetadata object);
 
-    /** Reads all objects of a kind in a namespace, also those of others. */
+    /** Reads all objects of a kind in a namespace, also those of others. The namespace is null for a kind that has none. */
     <T extends HasMetadata> List<T> list(Class<T> kind, String namespace);
+
+    /** Reads the pods of all namespaces on a host. */
+    List<Pod> podsOn(String host);
 
     /** Reads the object with the same kind, namespace and name from the API server. */
     <T extends HasMetadata> Optional<T> read(T like);

@@ -9,8 +9,10 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
+import dev.shardwright.kubernetes.client.PermissionCheck;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.kubernetes.status.StatusApply;
@@ -37,7 +39,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
     private final KubernetesApi api;
     private final StatusApply<Snapshot, SnapshotStatus> statuses;
     private final EventWriter events;
-    private final DrillClusterRight right;
+    private final PermissionCheck right;
     private final ClusterLink link;
 
     KubernetesObjects(KubernetesClient client, InstantSource clock, ClusterLink link, RelatedResources caches) {
@@ -47,7 +49,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
         this.api = new ClientKubernetesApi(client);
         this.statuses = new StatusApply<>(client, Snapshot::new);
         this.events = new EventWriter(client);
-        this.right = new DrillClusterRight(client);
+        this.right = new PermissionCheck(client, OptionalPermission.DrillClusters);
         this.link = link;
     }
 

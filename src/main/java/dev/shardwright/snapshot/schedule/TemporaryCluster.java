@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.SameStorageAccess;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.pods.PodTemplateResources;
@@ -31,9 +32,7 @@ import java.util.Set;
  * @param change the next change
  */
 record TemporaryCluster(boolean isOpen, Optional<Change> change) {
-    static final String NOT_ALLOWED = "the operator has no permission to create and delete ElasticClusters for"
-            + " drills. Its administrator can grant it: kubectl apply -k deploy/drill-clusters (see"
-            + " docs/security.md)";
+    static final String NOT_ALLOWED = OptionalPermission.DrillClusters.missing();
 
     private static final String POOL = "drill";
 

@@ -1,7 +1,7 @@
 package dev.shardwright.takeover.objects;
 
+import dev.shardwright.kubernetes.pods.SelectorMatch;
 import io.fabric8.kubernetes.api.model.LabelSelector;
-import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -18,20 +18,7 @@ public final class Selectors {
 
     /** A selector that is missing matches all labels. */
     public static boolean matches(LabelSelector selector, Map<String, String> labels) {
-        return selector == null
-                || (matches(selector.getMatchLabels(), labels)
-                        && selector.getMatchExpressions().stream().allMatch(expression -> holds(expression, labels)));
-    }
-
-    private static boolean holds(LabelSelectorRequirement expression, Map<String, String> labels) {
-        String value = labels.get(expression.getKey());
-        boolean listed = value != null && expression.getValues().contains(value);
-        return switch (expression.getOperator()) {
-            case "In" -> listed;
-            case "NotIn" -> !listed;
-            case "Exists" -> value != null;
-            default -> value == null;
-        };
+        return selector == null || SelectorMatch.match(selector, labels);
     }
 
     public static Map<String, String> of(Service service) {

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.actions;
 
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,5 +57,10 @@ public class NoKubernetes implements KubernetesApi {
 
     private static AssertionError unexpected(String request) {
         return new AssertionError("unexpected request: " + request);
+    }
+
+    @Override
+    public List<Pod> podsOn(String host) {
+        throw unexpected("podsOn");
     }
 }

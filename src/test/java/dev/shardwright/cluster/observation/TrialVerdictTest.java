@@ -6,6 +6,7 @@ import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,5 +53,40 @@ class TrialVerdictTest {
 
         assertThat(verdict.state()).isEqualTo(expected);
         assertThat(verdict.message()).contains(message).doesNotContain("--previous");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            3 node(s) didn't match Pod's node affinity/selector                    | Other            | 70  | Failed
+            1 node(s) had untolerated taint {a: b}, 2 node(s) didn't match Pod's node affinity/selector | Other | 70 | Failed
+            1 Insufficient cpu, 2 node(s) didn't match Pod's node affinity/selector | Other            | 70  | Skipped
+            3 node(s) didn't match Pod's node affinity/selector                    | TriggeredScaleUp | 500 | Running
+            3 Insufficient memory                                                  | Nominated        | 500 | Running
+            3 Insufficient memory                                                  | Nominated        | 700 | Skipped
+            """)
+    void podWithoutAHost(String obstacles, String event, int seconds, State expected) {
+        Pod pod = Serialization.unmarshal("""
+        metadata: {name: trial, uid: u, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+        spec: {containers: []}
+        status: {conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, message: "0/3 nodes are available: %s. preemption: none"}]}
+        """.formatted(Fixtures.NOW, obstacles), Pod.class);
+        Observation seen = new World(Fixtures.cluster())
+                .pod(pod)
+                .podEvent("trial", new ObjectEvent(event, "", false, Fixtures.NOW, Fixtures.NOW))
+                .observe();
+        assertThat(TrialVerdict.of(pod, seen, Fixtures.NOW.plusSeconds(seconds)).state())
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"The node was low on resource: memory., true", "Usage of EmptyDir volume tmp exceeds the limit, false"})
+    void onlyAnEvictionBecauseOfTheHostShowsNothing(String message, boolean isDisplaced) {
+        assertThat(TrialVerdict.wasDisplaced(new PodBuilder()
+                        .withNewStatus()
+                        .withReason("Evicted")
+                        .withMessage(message)
+                        .endStatus()
+                        .build()))
+                .isEqualTo(isDisplaced);
     }
 }

@@ -8,9 +8,12 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,24 @@ class TrialPodTest {
                 .isEqualTo(Optional.ofNullable(need));
     }
 
+    @ParameterizedTest
+    @CsvSource({"search, false", "shop, true"})
+    void labelIsRemovedOnlyIfASelectorWouldMatch(String selected, boolean stays) {
+        ElasticCluster cluster = Fixtures.clusterOfPool("podTemplate: {metadata: {labels: {app: search}}}");
+        Pod trial = TrialPod.of(
+                cluster,
+                cluster.getSpec().nodePools().getFirst(),
+                node(cluster),
+                new TrialPod.Circumstances(List.of(new LabelSelector(List.of(), Map.of("app", selected))), false, ""));
+        assertThat(trial.getMetadata().getLabels().containsKey("app")).isEqualTo(stays);
+    }
+
+    @Test
+    void requestOfProcessorsStaysIfASettingCountsThem() {
+        Pod trial = trial(Fixtures.clusterOfPool("config: {node.processors: 8}\nresources: {requests: {cpu: 8}}"));
+        assertThat(elasticsearch(trial).getResources().getRequests().get("cpu")).hasToString("8");
+    }
+
     private static Pod node(ElasticCluster cluster) {
         NodePool pool = cluster.getSpec().nodePools().getFirst();
         Revision revision = Fixtures.revision(cluster, pool, Optional.empty());
@@ -138,7 +159,7 @@ class TrialPodTest {
 
     private static Pod trial(ElasticCluster cluster) {
         NodePool pool = cluster.getSpec().nodePools().getFirst();
-        return TrialPod.of(cluster, pool, node(cluster), new TrialPod.Circumstances(Set.of(), true, ""));
+        return TrialPod.of(cluster, pool, node(cluster), new TrialPod.Circumstances(List.of(), true, ""));
     }
 
     private static Container elasticsearch(Pod pod) {

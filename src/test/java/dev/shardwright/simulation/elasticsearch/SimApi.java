@@ -11,6 +11,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
+import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The Elasticsearch API as the operator uses it: through the nodes that it knows, with every kind of failure. */
 public final class SimApi implements ElasticsearchApi, SimState {
@@ -44,6 +46,7 @@ public final class SimApi implements ElasticsearchApi, SimState {
     private boolean knowsShutdowns;
     private List<String> endpoints = List.of();
     private final Set<String> withoutSize = new HashSet<>();
+    private final Set<EsNode> fullHeaps = new HashSet<>();
     private int failures;
     private int gaps;
     private int lagging;
@@ -96,6 +99,30 @@ public final class SimApi implements ElasticsearchApi, SimState {
     /** From now on, the statistics leave out an index. */
     public void hideSizeOf(String index) {
         withoutSize.add(index);
+    }
+
+    /** Until it restarts, this node refuses the requests that can trip a circuit breaker. */
+    public void fillHeapOf(EsNode node) {
+        fullHeaps.add(node);
+    }
+
+    /** Whether a request for the master passes a node whose heap is full. */
+    private boolean meetsFullHeap() {
+        return Stream.concat(reached(endpoints).stream(), cluster.master().stream())
+                .anyMatch(fullHeaps::contains);
+    }
+
+    public boolean hasHadFullHeap() {
+        return !fullHeaps.isEmpty();
+    }
+
+    @Override
+    public Reply<List<IndexInfo>> indices(List<String> all) {
+        return meetsFullHeap() ? heapFull() : SimState.super.indices(all);
+    }
+
+    private static <T> Reply<T> heapFull() {
+        return Reply.failure(FailureKind.BUSY, "[parent] Data too large");
     }
 
     /** Sets the nodes that receive the requests. */
@@ -151,6 +178,13 @@ public final class SimApi implements ElasticsearchApi, SimState {
             return Optional.empty();
         }
         return Optional.of(new SimState() {
+            @Override
+            public Reply<List<IndexInfo>> indices(List<String> all) {
+                return cluster.process(nodeName).filter(fullHeaps::contains).isPresent()
+                        ? heapFull()
+                        : SimState.super.indices(all);
+            }
+
             @Override
             public <T> Reply<T> read(Function<NodeState, T> part) {
                 return SimApi.this.read(List.of(nodeName), part);
@@ -210,6 +244,9 @@ public final class SimApi implements ElasticsearchApi, SimState {
 
     @Override
     public Reply<Shutdowns> shutdowns() {
+        if (knowsShutdowns && meetsFullHeap()) {
+            return ask(Shutdowns.Refused::new);
+        }
         return ask(() -> knowsShutdowns ? cluster.routing().registrations().read() : new Shutdowns.Unsupported());
     }
 

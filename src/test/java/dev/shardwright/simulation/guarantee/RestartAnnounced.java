@@ -9,7 +9,9 @@ import dev.shardwright.simulation.World;
 final class RestartAnnounced implements Guarantee {
     @Override
     public void before(World world, TakeDown takeDown) {
-        if (!takeDown.is(TakeDown.Kind.RESTART) || !world.api().knowsShutdowns()) {
+        if (!takeDown.is(TakeDown.Kind.RESTART)
+                || !world.api().knowsShutdowns()
+                || world.api().hasHadFullHeap()) {
             return;
         }
         takeDown.nodes().stream()

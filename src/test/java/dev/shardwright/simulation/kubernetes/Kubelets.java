@@ -92,6 +92,17 @@ public final class Kubelets {
         }
     }
 
+    /** Elasticsearch is killed, and the kubelet waits before it starts it again, as after a second crash. */
+    public void crash(Pod pod) {
+        Running process = running.remove(pod.getMetadata().getUid());
+        if (process != null) {
+            trace.log("kubelet", "CRASH of ", process.node.name());
+            elasticsearch.stop(process.node);
+            report(pod, PodStatuses.crashing(process.report, process.ip, "killed"));
+            soon(10_000, 40_000, pod, this::start);
+        }
+    }
+
     /** The pod template of this revision is that of an earlier operator: its nodes do not name their hosts. */
     public void isOfEarlierOperator(String revision) {
         earlierRevisions.add(revision);

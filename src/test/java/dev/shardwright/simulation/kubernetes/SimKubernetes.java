@@ -3,6 +3,7 @@ package dev.shardwright.simulation.kubernetes;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,5 +130,12 @@ public final class SimKubernetes implements KubernetesApi {
 
     private Optional<? extends HasMetadata> live(HasMetadata like) {
         return store.get(like.getClass(), like.getMetadata().getName());
+    }
+
+    @Override
+    public List<Pod> podsOn(String host) {
+        return store.list(Pod.class).stream()
+                .filter(pod -> host.equals(pod.getSpec().getNodeName()))
+                .toList();
     }
 }

@@ -18,8 +18,8 @@ import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
-import dev.shardwright.cluster.status.BackupReport;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.cluster.status.StatusAdditions;
 import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.cluster.status.StatusReport;
 import dev.shardwright.kubernetes.Names;
@@ -115,7 +115,7 @@ public final class SimOperator {
                     cluster -> List.of(),
                     this::credentials,
                     executor,
-                    result -> BackupReport.NONE,
+                    result -> StatusAdditions.NONE,
                     (cluster, result, mode) -> {
                         listener.accept(result);
                         watch(this, result, mode);

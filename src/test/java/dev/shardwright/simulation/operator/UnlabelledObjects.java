@@ -4,6 +4,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.kubernetes.ObjectStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,5 +79,10 @@ final class UnlabelledObjects implements KubernetesApi {
     @Override
     public void delete(HasMetadata object) {
         api.delete(object);
+    }
+
+    @Override
+    public List<Pod> podsOn(String host) {
+        return api.podsOn(host);
     }
 }

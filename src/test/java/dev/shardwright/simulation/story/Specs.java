@@ -57,6 +57,11 @@ public final class Specs {
     }
 
     /** One to three nodes. */
+    public static ElasticClusterSpec withMoreHeap(ElasticClusterSpec spec) {
+        return spec.withPools(
+                pool -> NodePoolBuilder.builder(pool).heap("1100Mi").build());
+    }
+
     static ElasticClusterSpec small(SeededRandom random) {
         return with(Specs::fewPools, random, 20);
     }

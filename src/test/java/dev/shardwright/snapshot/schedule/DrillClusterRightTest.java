@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.OptionalPermission;
+import dev.shardwright.kubernetes.client.PermissionCheck;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -35,7 +37,7 @@ class DrillClusterRightTest {
     private final AtomicInteger requests = new AtomicInteger();
     private HttpServer server;
     private KubernetesClient client;
-    private DrillClusterRight right;
+    private PermissionCheck right;
 
     @BeforeEach
     void start() throws IOException {
@@ -47,7 +49,7 @@ class DrillClusterRightTest {
         config.setMasterUrl("http://127.0.0.1:" + server.getAddress().getPort());
         config.setRequestTimeout((int) TIMEOUT.multipliedBy(2).toMillis());
         client = new KubernetesClientBuilder().withConfig(config).build();
-        right = new DrillClusterRight(client);
+        right = new PermissionCheck(client, OptionalPermission.DrillClusters);
     }
 
     @AfterEach

@@ -45,6 +45,9 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
         /** Checks that Kubernetes admits the nodes, and then creates the trial pod if one is needed. */
         public record Start(TrialRecord before, boolean needsPod, Instant at) implements Step {}
 
+        /** Creates a trial pod from the template that the StatefulSet has. */
+        public record Control(TrialRecord before) implements Step {}
+
         /** Stores the result. */
         public record Finish(TrialRecord after) implements Step {}
 
@@ -67,6 +70,11 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
                 && all.stream()
                         .anyMatch(trial ->
                                 trial.keepsTemplate() && trial.pool().name().equals(pool));
+    }
+
+    /** Whether the nodes keep their secure settings. A StatefulSet that has the changed template needs the changed ones. */
+    public boolean holdSecureSettings() {
+        return !havePassed() && all.stream().allMatch(Trial::keepsTemplate);
     }
 
     /** The pools whose first trial of this template is about to start. */

@@ -56,12 +56,38 @@ public final class RestartRules {
                             : " to run " + s.cluster().getSpec().version())
                     + ": master nodes are restarted last");
         }
+        Optional<NodeView> withShards =
+                s.nodes().stream().filter(n -> isUpgradedBefore(n, node, s)).findFirst();
+        if (withShards.isPresent()) {
+            return Optional.of("waits for " + withShards.get().name()
+                    + ": master nodes with shards are upgraded first, the coldest tier first");
+        }
         return s.isElectedMaster(node)
                 ? s.with(Restart)
-                        .filter(n -> n.isMasterEligible() && !n.equals(node))
+                        .filter(n -> n.isMasterEligible()
+                                && !n.equals(node)
+                                && s.nodes().stream().noneMatch(first -> isUpgradedBefore(first, n, s)))
                         .findFirst()
                         .map(n -> "waits for " + n.name() + ": the elected master is restarted last")
                 : Optional.empty();
+    }
+
+    /** The order among master nodes in an upgrade. A node that is down does not wait: only its restart may correct it. */
+    private static boolean isUpgradedBefore(NodeView first, NodeView then, PlanContext s) {
+        return first.isMasterEligible()
+                && first.holdsShards()
+                && hasOtherVersion(first, s)
+                && first.member().isPresent()
+                && hasOtherVersion(then, s)
+                && (then.isUp() || then.isRegistered())
+                && (!then.holdsShards() || (first.is(Restart) && DataTiers.rank(first) < DataTiers.rank(then)));
+    }
+
+    private static boolean hasOtherVersion(NodeView node, PlanContext s) {
+        return node.pod()
+                .map(pod -> Observation.versionOf(pod.getMetadata()))
+                .filter(s.cluster().getSpec().version()::equals)
+                .isEmpty();
     }
 
     /**
@@ -105,12 +131,7 @@ public final class RestartRules {
     }
 
     private static boolean isDataNodeToUpgrade(NodeView node, PlanContext s) {
-        return node.holdsShards()
-                && !node.isMasterEligible()
-                && node.pod()
-                        .map(pod -> Observation.versionOf(pod.getMetadata()))
-                        .filter(s.cluster().getSpec().version()::equals)
-                        .isEmpty();
+        return node.holdsShards() && !node.isMasterEligible() && hasOtherVersion(node, s);
     }
 
     static Optional<String> maxUnavailableReached(NodeView node, PlanContext s, PlannedChanges chosen) {

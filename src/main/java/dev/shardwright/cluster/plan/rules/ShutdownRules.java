@@ -6,18 +6,29 @@ import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
+import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Rules for the last step of a running node: its shutdown is registered, and Elasticsearch has prepared it. */
 final class ShutdownRules {
+    private static final Pattern OF_MEMORY = Pattern.compile("heap|resources|breaker");
+
     private ShutdownRules() {}
 
     static Optional<String> restartNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
         if (!canBeRegistered(node, s)
                 || node.shutdown().filter(ShutdownRegistrations::isOurRestart).isPresent()) {
+            return Optional.empty();
+        }
+        // A registration only saves the copying of shards. The rules before this one have shown that the restart is
+        // safe.
+        if (s.details().shutdowns() instanceof Shutdowns.Refused
+                && node.changes().stream()
+                        .anyMatch(change -> OF_MEMORY.matcher(change.path()).find())) {
             return Optional.empty();
         }
         if (node.isRegisteredByOthers()) {
@@ -59,6 +70,9 @@ final class ShutdownRules {
     }
 
     private static String notRegistered(String what, PlanContext s) {
+        if (s.details().shutdowns() instanceof Shutdowns.Refused) {
+            return "its " + what + " cannot be registered, because " + ServerState.HeapFull.describe();
+        }
         if (s.details().shutdowns() instanceof Shutdowns.Blocked) {
             List<String> settings = s.facts().orElseThrow().writeBlocks().settings();
             return "its " + what + " cannot be registered while "

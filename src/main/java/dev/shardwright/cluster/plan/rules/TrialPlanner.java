@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.rules;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
@@ -14,6 +15,7 @@ import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.context.Trials.Step;
 import dev.shardwright.cluster.plan.context.Trials.Trial;
 import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.cluster.resources.TrialRecord;
 import dev.shardwright.cluster.resources.TrialRecord.Result;
 import dev.shardwright.kubernetes.Labels;
@@ -37,6 +39,7 @@ public final class TrialPlanner {
     /** A cause outside of Kubernetes, such as a missing image, can end without a sign. */
     private static final Duration REPEATED = Duration.ofMinutes(15);
 
+    private static final String CONTROLLING = "the running template is tried too, because the changed one has failed: ";
     private static final String RESTART_TRIGGER = "spec.update.restartTrigger";
 
     private final ElasticCluster cluster;
@@ -49,8 +52,8 @@ public final class TrialPlanner {
     private final TrialRecord record;
     private final Optional<Result> result;
 
-    /** The trial pod, if it is still needed after this reconcile. */
-    private Optional<Pod> needed = Optional.empty();
+    /** The trial pods that are still needed after this reconcile. */
+    private final List<Pod> needed = new ArrayList<>();
 
     private TrialPlanner(
             ElasticCluster cluster, Observation seen, NodePool pool, String wanted, List<NodeView> all, Instant now) {
@@ -78,10 +81,13 @@ public final class TrialPlanner {
             Instant now) {
         List<Trial> trials = new ArrayList<>();
         List<Pod> obsolete = new ArrayList<>(seen.trialPods());
-        for (NodePool pool : cluster.getSpec().nodePools()) {
-            TrialPlanner planner = new TrialPlanner(cluster, seen, pool, revisions.get(pool.name()), nodes, now);
-            planner.trial().ifPresent(trials::add);
-            planner.needed.ifPresent(obsolete::remove);
+        List<TrialPlanner> planners = cluster.getSpec().nodePools().stream()
+                .map(pool -> new TrialPlanner(cluster, seen, pool, revisions.get(pool.name()), nodes, now))
+                .toList();
+        boolean isAtStake = planners.stream().anyMatch(TrialPlanner::hasSomethingToLose);
+        for (TrialPlanner planner : planners) {
+            (cluster.getSpec().hibernate() ? planner.knownFailure() : planner.trial(isAtStake)).ifPresent(trials::add);
+            obsolete.removeAll(planner.needed);
         }
         return new Trials(List.copyOf(trials), List.copyOf(obsolete));
     }
@@ -96,7 +102,8 @@ public final class TrialPlanner {
         Trials trials = s.trials();
         boolean waits = node.is(Intent.Create)
                 ? trials.holds(node.pool()) && node.ordinal() >= chosen.size(node.pool())
-                : !node.idle() && node.condition().state() != NodeCondition.State.Leaving;
+                : (!node.idle() || (node.is(Intent.Restart) && trials.holds(node.pool())))
+                        && node.condition().state() != NodeCondition.State.Leaving;
         if (!waits || trials.havePassed()) {
             return Optional.empty();
         }
@@ -109,22 +116,71 @@ public final class TrialPlanner {
         return Optional.of("waits for the trial of pool " + running.pool().name() + ": " + running.message());
     }
 
-    private Optional<Trial> trial() {
-        if (nodes.stream().noneMatch(node -> isOutdated(node) && !isDown(node))) {
+    /** If all outdated nodes are down with a template that is not known to start, a correction does not wait for a trial. */
+    private boolean hasSomethingToLose() {
+        return nodes.stream()
+                .anyMatch(node ->
+                        isOutdated(node) && (!isDown(node) || isRequired() || canGoOnAsItIs() || pod("").isPresent()));
+    }
+
+    private boolean canGoOnAsItIs() {
+        return keepsTemplate() && record.started().contains(Observation.revisionOf(set.orElseThrow()));
+    }
+
+    private boolean isRequired() {
+        return cluster.getSpec().update().trial() == TrialPolicy.Required;
+    }
+
+    /** A refused template reaches no StatefulSet, also while its nodes are down or hibernated. */
+    private Optional<Trial> knownFailure() {
+        return result.filter(last -> last.state() == State.Failed && keepsTemplate())
+                .map(last -> trial(last, Optional.empty()));
+    }
+
+    private Optional<Trial> trial(boolean isAtStake) {
+        if (knownFailure().isEmpty() && !(isAtStake && nodes.stream().anyMatch(this::isOutdated))) {
             return Optional.empty();
         }
-        Optional<Result> ended = result.filter(last -> last.state() != State.Failed);
+        Optional<Result> ended =
+                result.filter(last -> last.state() == State.Passed || (last.state() == State.Skipped && !isRequired()));
         if (ended.isPresent()) {
             return Optional.of(trial(ended.get(), Optional.empty()));
         }
         if (record.started().contains(wanted) || runningRevisions().contains(wanted)) {
             return Optional.empty();
         }
-        Optional<Pod> pod = seen.trialPods().stream()
-                .filter(trial -> trial.getMetadata().getName().equals(podName()))
+        Optional<Pod> current = pod("").filter(pod -> isUsable(pod, wanted));
+        if (result.filter(Result::needsControl).isPresent()) {
+            current.ifPresent(needed::add);
+            return Optional.of(control());
+        }
+        return Optional.of(current.isPresent() ? withPod(current.get()) : withoutPod(pod("").isPresent()));
+    }
+
+    private Trial control() {
+        Optional<Pod> pod =
+                pod(TrialPod.CONTROL).filter(found -> isUsable(found, Observation.revisionOf(set.orElseThrow())));
+        Optional<TrialVerdict> verdict =
+                pod.map(found -> TrialVerdict.of(found, seen, now)).filter(found -> found.state() != State.Running);
+        if (verdict.isPresent()) {
+            TrialRecord after = record.afterControl(
+                    verdict.get().isSameFailure(record.last().message()));
+            return trial(after.last(), Optional.of(new Step.Finish(after)));
+        }
+        pod.ifPresent(needed::add);
+        return new Trial(
+                pool,
+                State.Running,
+                CONTROLLING + record.last().message(),
+                keepsTemplate(),
+                pod(TrialPod.CONTROL).isEmpty() ? Optional.of(new Step.Control(record)) : Optional.empty(),
+                pod.stream().flatMap(TrialVerdict::deadlines).toList());
+    }
+
+    private Optional<Pod> pod(String suffix) {
+        return seen.trialPods().stream()
+                .filter(trial -> trial.getMetadata().getName().equals(podName() + suffix))
                 .findFirst();
-        Optional<Pod> current = pod.filter(this::isCurrent);
-        return Optional.of(current.isPresent() ? withPod(current.get()) : withoutPod(pod.isPresent()));
     }
 
     private Trial withPod(Pod pod) {
@@ -134,13 +190,14 @@ public final class TrialPlanner {
                         last -> last.pod().equals(pod.getMetadata().getUid()))
                 .isPresent();
         if (isRecorded && verdict.state() != State.Passed) {
-            if (verdict.state() == State.Running || verdict.staysUseful()) {
-                needed = now.isBefore(failure.get().time().plus(KEPT)) ? Optional.of(pod) : Optional.empty();
+            if ((verdict.state() == State.Running || verdict.staysUseful())
+                    && now.isBefore(failure.get().time().plus(KEPT))) {
+                needed.add(pod);
             }
             return trial(failure.get(), Optional.of(new Step.Reconsider(record)));
         }
         if (verdict.state() == State.Running) {
-            needed = Optional.of(pod);
+            needed.add(pod);
             // A failure is reported until its repetition has passed.
             return new Trial(
                     pool,
@@ -151,7 +208,7 @@ public final class TrialPlanner {
                     TrialVerdict.deadlines(pod).toList());
         }
         if (verdict.staysUseful()) {
-            needed = Optional.of(pod);
+            needed.add(pod);
         }
         Result found = new Result(
                 wanted,
@@ -159,7 +216,11 @@ public final class TrialPlanner {
                 verdict.message(),
                 Timestamps.text(now),
                 pod.getMetadata().getUid(),
-                Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""));
+                Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""),
+                failure.isEmpty()
+                        && keepsTemplate()
+                        && verdict.mayBeOfTheTrial(pod)
+                        && withRunningRevisions().started().contains(Observation.revisionOf(set.orElseThrow())));
         TrialRecord after = withRunningRevisions().with(found);
         return trial(after.last(), Optional.of(new Step.Finish(after)));
     }
@@ -176,12 +237,30 @@ public final class TrialPlanner {
                     : "the operator checks that Kubernetes admits the changed pods";
             return new Trial(pool, State.Running, message, keepsTemplate(), start, List.of());
         }
-        boolean isDue = !result.get().hasFailedInPod()
+        boolean isDue = result.get().pod().isEmpty()
                 || !now.isBefore(result.get().time().plus(REPEATED));
         return trial(result.get(), isDue ? start : Optional.of(new Step.Reconsider(record)));
     }
 
     private Trial trial(Result last, Optional<Step> step) {
+        if (last.needsControl()) {
+            return new Trial(
+                    pool,
+                    State.Running,
+                    CONTROLLING + last.message(),
+                    keepsTemplate(),
+                    step,
+                    List.of(now.plusSeconds(1)));
+        }
+        if (last.state() == State.Skipped && isRequired()) {
+            return new Trial(
+                    pool,
+                    State.Failed,
+                    "spec.update.trial is Required, but " + last.message(),
+                    keepsTemplate(),
+                    step,
+                    List.of());
+        }
         return new Trial(pool, last.state(), last.message(), keepsTemplate(), step, List.of());
     }
 
@@ -189,10 +268,11 @@ public final class TrialPlanner {
         return Names.trialPod(cluster.getMetadata().getName(), pool.name());
     }
 
-    private boolean isCurrent(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null
+    private boolean isUsable(Pod pod, String revision) {
+        return !TrialVerdict.wasDisplaced(pod)
+                && pod.getMetadata().getDeletionTimestamp() == null
                 && Ownership.by(cluster, pod)
-                && Observation.revisionOf(pod).equals(wanted);
+                && Observation.revisionOf(pod).equals(revision);
     }
 
     /** A node whose pod is gone or is being deleted gets the template that its StatefulSet has. */
@@ -206,8 +286,7 @@ public final class TrialPlanner {
     }
 
     /**
-     * Whether a node may need the changed template to come back. One that only moves to another host does not. After a
-     * failed trial, that includes one that waits for a host, because it would never start with this template.
+     * Whether a node may need the changed template to come back. One that only moves to another host does not.
      */
     private boolean isDown(NodeView node) {
         if (!node.idle() || !isOutdated(node)) {
@@ -216,8 +295,7 @@ public final class TrialPlanner {
         if (node.fails()) {
             return true;
         }
-        if (node.pod().isEmpty()
-                || result.filter(last -> last.state() == State.Failed).isPresent()) {
+        if (node.pod().isEmpty()) {
             return false;
         }
         return switch (node.condition().state()) {
@@ -230,8 +308,7 @@ public final class TrialPlanner {
 
     private boolean keepsTemplate() {
         return set.filter(existing -> !Observation.revisionOf(existing).equals(wanted))
-                        .isPresent()
-                && nodes.stream().noneMatch(this::isDown);
+                .isPresent();
     }
 
     private List<Pod> readyPods() {

@@ -94,6 +94,7 @@ public final class ShutdownPlanner {
         }
         return s.facts()
                 .map(known -> !ours(s).isEmpty()
+                        || s.details().shutdowns() instanceof Shutdowns.Refused
                         || (s.details().shutdowns() instanceof Shutdowns.Blocked
                                 && known.writeBlocks().settings().isEmpty())
                         || !restarts(s, plans).isEmpty()

@@ -1,8 +1,9 @@
-package dev.shardwright.snapshot.schedule;
+package dev.shardwright.kubernetes.client;
 
-import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.reconcile.SharedRequest;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,17 +13,16 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Checks whether the operator has the permission to create ElasticClusters. Only drills with throwAwayCluster need it,
- * and the default installation does not grant it. At most one request per minute is sent for a namespace.
- */
-final class DrillClusterRight {
+/** Asks whether the operator has an optional permission, at most once a minute for a namespace. */
+public final class PermissionCheck {
     private static final Duration ASK_AGAIN = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
+    private final OptionalPermission permission;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>(); // by namespace
 
-    DrillClusterRight(KubernetesClient client) {
+    public PermissionCheck(KubernetesClient client, OptionalPermission permission) {
+        this.permission = permission;
         this.client = client;
     }
 
@@ -32,13 +32,13 @@ final class DrillClusterRight {
         }
     }
 
-    /** False if the drills of a schedule need the permission and the operator does not have it. */
-    boolean isSufficient(SnapshotSchedule schedule, Instant now) {
-        if (schedule.getSpec().drill() == null || schedule.getSpec().drill().throwAwayCluster() == null) {
+    /** False if the resource needs the permission, and the operator does not have it. */
+    public boolean isSufficient(HasMetadata resource, Instant now) {
+        if (!permission.isNeededBy(resource)) {
             return true;
         }
         Answer answer = answers.compute(
-                schedule.getMetadata().getNamespace(),
+                resource.getMetadata().getNamespace(),
                 (namespace, last) -> last != null && last.isValidAt(now)
                         ? last
                         : new Answer(new SharedRequest<>(() -> isGiven(namespace)), now.plus(ASK_AGAIN)));
@@ -46,13 +46,19 @@ final class DrillClusterRight {
     }
 
     private boolean isGiven(String namespace) {
+        return permission.rights().stream()
+                .map(right -> right.split(" ", -1))
+                .allMatch(right -> isGiven(namespace, right[0], right[1]));
+    }
+
+    private boolean isGiven(String namespace, String verb, String resource) {
         SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
-                .withNamespace(namespace)
-                .withGroup(Names.GROUP)
-                .withResource("elasticclusters")
-                .withVerb("create")
+                .withNamespace(resource.equals("nodes") || resource.equals("persistentvolumes") ? null : namespace)
+                .withGroup(resource.equals("elasticclusters") ? Names.GROUP : "")
+                .withResource(resource)
+                .withVerb(verb)
                 .endResourceAttributes()
                 .endSpec()
                 .build();
@@ -64,7 +70,7 @@ final class DrillClusterRight {
                     .getStatus()
                     .getAllowed();
         } catch (KubernetesClientException e) {
-            return true; // the API server still refuses the creation itself
+            return true; // the API server still refuses the request itself
         }
     }
 }

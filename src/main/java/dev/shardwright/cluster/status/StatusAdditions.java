@@ -5,19 +5,23 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.Optional;
 
 /**
- * What the backups of a cluster add to its status.
+ * What the backups of a cluster, and the permissions of the operator, add to its status.
  *
  * @param problem why the recovery needs a user
- * @param advice what a user should do about backups, although nothing is blocked
+ * @param advice what a user should do, although nothing is blocked
  * @param newest a sentence about the newest snapshot, if the master nodes are lost
  */
-public record BackupReport(
+public record StatusAdditions(
         Optional<RecoveryStatus> recovery,
         Optional<Problem> problem,
         Optional<String> advice,
         Optional<String> newest) {
-    public static final BackupReport NONE =
-            new BackupReport(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    public static final StatusAdditions NONE =
+            new StatusAdditions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    public StatusAdditions orAdvice(Optional<String> other) {
+        return new StatusAdditions(recovery, problem, advice.or(() -> other), newest);
+    }
 
     String progress() {
         return "spec.restoreFrom: " + recovery.map(RecoveryStatus::message).orElse("the data is not back yet");

@@ -1,0 +1,87 @@
+package dev.shardwright.cluster.actions;
+
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.VolumeHostWatch;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
+import dev.shardwright.kubernetes.pods.HostFit;
+import dev.shardwright.kubernetes.pods.SelectorMatch;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds a running node whose changed pod no host could take. Without the permission to read hosts, it finds none. */
+record PlaceCheck(KubernetesApi api, Observation seen) {
+    private static final String CORRECT =
+            "Correct nodePools[].resources, or nodeSelector, affinity or tolerations in the podTemplate";
+    private static final String MOVE =
+            ". To move to other hosts, give the pool a new name in the same edit: its nodes get new volumes, and the data is moved to them";
+
+    /**
+     * A node without a place.
+     *
+     * @param volume the hosts that reach its volume; empty if all do
+     * @param isFinal whether no new host can help
+     */
+    record Lack(String message, Optional<NodeSelector> volume, boolean isFinal) {}
+
+    /** @param pods those of the nodes that would restart */
+    Optional<Lack> find(PodSpec wanted, List<Pod> pods) {
+        try {
+            return pods.stream()
+                    .filter(pod -> pod.getSpec().getNodeName() != null)
+                    .flatMap(pod -> lack(wanted, pod).stream())
+                    .findFirst();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Lack> lack(PodSpec wanted, Pod cached) {
+        Optional<Node> host = read(new Node(), cached.getSpec().getNodeName());
+        Optional<HostFit> fit = host.flatMap(any -> api.read(cached)).map(pod -> new HostFit(wanted, pod, api::podsOn));
+        Optional<String> obstacle = fit.flatMap(rule -> rule.obstacle(host.orElseThrow()));
+        if (obstacle.isEmpty()) {
+            return Optional.empty();
+        }
+        String node = cached.getMetadata().getName();
+        String cause = "no host can take " + node + " with the change: its host "
+                + cached.getSpec().getNodeName() + " " + obstacle.get();
+        Optional<PersistentVolume> volume = seen.claim(node)
+                .map(claim -> claim.getSpec().getVolumeName())
+                .flatMap(name -> read(new PersistentVolume(), name));
+        Optional<NodeSelector> reach =
+                volume.map(found -> found.getSpec().getNodeAffinity()).map(VolumeNodeAffinity::getRequired);
+        if (volume.filter(VolumeHostWatch::isBoundToOneHost).isPresent()) {
+            return Optional.of(
+                    new Lack(cause + ", and its volume is bound to that host. " + CORRECT + MOVE, reach, true));
+        }
+        boolean hasOther = api.list(Node.class, null).stream()
+                .filter(other -> reach.map(selector -> SelectorMatch.match(selector, other))
+                        .orElse(true))
+                .anyMatch(other -> fit.orElseThrow().obstacle(other).isEmpty());
+        return hasOther
+                ? Optional.empty()
+                : Optional.of(new Lack(
+                        cause + ", and no other one fits" + (reach.isPresent() ? " where its volume is. " : ". ")
+                                + CORRECT + ", or add a host" + (reach.isPresent() ? MOVE : ""),
+                        reach,
+                        false));
+    }
+
+    private <T extends HasMetadata> Optional<T> read(T empty, String name) {
+        empty.setMetadata(new ObjectMetaBuilder().withName(name).build());
+        return api.read(empty);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.elasticsearch.answer.ServerState;
+import dev.shardwright.elasticsearch.cluster.Shutdowns;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Elasticsearch answers, but refuses what the operator needs, and only a user can end that. */
+final class RefusedRequests {
+    /** A garbage collection ends a short overload. */
+    private static final Duration OVERLOAD = Duration.ofSeconds(40);
+
+    private static final String MORE_MEMORY = "Reduce the load, or raise the memory or the heap of the pool";
+
+    private RefusedRequests() {}
+
+    static boolean isOfLicense(PollFailure failure) {
+        return ServerState.LicenseExpired.isNamedIn(failure.message());
+    }
+
+    static Optional<Problem> of(ReconcileResult report) {
+        return ofPoll(report)
+                .or(() -> ofRegistration(report))
+                .map(message -> new Problem(ConditionReason.RequestsRefused, message));
+    }
+
+    static Optional<Instant> deadline(ReconcileResult report) {
+        return report.seen().elasticsearch().pollFailure().flatMap(failure -> state(failure)
+                .map(any -> failure.since().plus(OVERLOAD)));
+    }
+
+    private static Optional<ServerState> state(PollFailure failure) {
+        return Stream.of(ServerState.values())
+                .filter(state -> state.isNamedIn(failure.message()))
+                .findFirst();
+    }
+
+    private static Optional<String> ofPoll(ReconcileResult report) {
+        Optional<ServerState> state =
+                report.seen().elasticsearch().pollFailure().flatMap(RefusedRequests::state);
+        if (state.isEmpty()) {
+            return Optional.empty();
+        }
+        String cause = "Elasticsearch refuses requests, because " + state.get().describe() + ". ";
+        if (state.get() == ServerState.LicenseExpired) {
+            return Optional.of(
+                    cause
+                            + "Install a new one with PUT /_license, or go back to the free one with POST /_license/start_basic?acknowledge=true. Until then, no node restarts");
+        }
+        if (deadline(report).filter(report.now()::isBefore).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(cause
+                + MORE_MEMORY
+                + waiting(report, NodeRule.ClusterStateUnknown)
+                        .filter(node -> node.intent() == Intent.Restart
+                                && report.missing().isEmpty())
+                        .map(node ->
+                                ". The operator cannot check whether a restart is safe. If shards without a replica may be away for its time: "
+                                        + restart(report, node))
+                        .orElse(""));
+    }
+
+    private static Optional<String> ofRegistration(ReconcileResult report) {
+        if (report.facts()
+                .flatMap(Known::details)
+                .filter(details -> details.shutdowns() instanceof Shutdowns.Refused)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        return waiting(report, NodeRule.RestartNotRegistered)
+                .or(() -> waiting(report, NodeRule.RemovalNotRegistered))
+                .map(node -> node.node() + ": " + node.message() + ". " + MORE_MEMORY + ": that change does not wait"
+                        + (node.intent() == Intent.Restart
+                                ? ". All other rules allow this restart, so you can also run " + restart(report, node)
+                                : ""));
+    }
+
+    private static Optional<NodePlan> waiting(ReconcileResult report, NodeRule rule) {
+        return report.plan().nodes().stream()
+                .filter(node -> node.blockedBy().equals(Optional.of(rule))
+                        && !node.view().losesVolume())
+                .min(Comparator.comparing(node -> node.view().isMasterEligible()));
+    }
+
+    private static String restart(ReconcileResult report, NodePlan node) {
+        return "kubectl -n " + report.cluster().getMetadata().getNamespace() + " delete pod " + node.node();
+    }
+}

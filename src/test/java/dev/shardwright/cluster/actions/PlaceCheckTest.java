@@ -1,0 +1,83 @@
+package dev.shardwright.cluster.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.World;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The node runs on host a, beside a pod with 2 of its 4 processors. Host b is in its zone, and has a taint. */
+class PlaceCheckTest {
+    private static Node host(String name, String zone, String taints) {
+        return Serialization.unmarshal("""
+        metadata: {name: %s, labels: {kubernetes.io/hostname: %s, group: %s, zone: %s}}
+        spec: {taints: [%s]}
+        status: {allocatable: {cpu: 4, pods: 100}}
+        """.formatted(name, name, name, zone, taints), Node.class);
+    }
+
+    private static Pod pod(String name, String cpu, String more) {
+        return Serialization.unmarshal(
+                "metadata: {name: %s, uid: %s}\nspec: {nodeName: a, containers: [{name: c, resources: {requests: {cpu: %s}}}], %s}"
+                        .formatted(name, name, cpu, more),
+                Pod.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2   | ''                                                          | kubernetes.io/hostname | a   |
+            3   | ''                                                          | kubernetes.io/hostname | a   | no room for the request cpu: 3, and its volume is bound
+            500 | ''                                                          | zone                   | one | no other one fits
+            1   | nodeSelector: {group: b}                                    | zone                   | one | no other one fits
+            3   | nodeSelector: {group: b}, tolerations: [{operator: Exists}] | zone                   | one |
+            1   | nodeSelector: {group: c}                                    | zone                   | one | give the pool a new name
+            1   | nodeSelector: {group: c}                                    | zone                   | one, two |
+            """)
+    void comparesTheChangedPodWithTheHostsThatReachItsVolume(
+            String cpu, String placement, String key, String values, String cause) {
+        Pod running = pod("es-data-0", "1", "");
+        List<Node> hosts = List.of(
+                host("a", "one", "{key: node.kubernetes.io/unschedulable, effect: NoSchedule}"),
+                host("b", "one", "{key: own, effect: NoSchedule}"),
+                host("c", "two", ""));
+        PersistentVolume volume = Serialization.unmarshal(
+                "spec: {nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: In, values: [%s]}]}]}}}"
+                        .formatted(key, values),
+                PersistentVolume.class);
+        KubernetesApi api = new NoKubernetes() {
+            @Override
+            @SuppressWarnings("unchecked") // Each is of the class that was asked for.
+            public <T extends HasMetadata> Optional<T> read(T like) {
+                return Optional.of(like instanceof Pod ? like : (T) (like instanceof Node ? hosts.getFirst() : volume));
+            }
+
+            @Override
+            public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+                return hosts.stream().map(kind::cast).toList();
+            }
+
+            @Override
+            public List<Pod> podsOn(String host) {
+                return host.equals("a") ? List.of(running, pod("other", "2", "")) : List.of();
+            }
+        };
+        Observation seen = new World(Fixtures.cluster())
+                .claims(Optional.empty())
+                .changeClaim("es-data-0", claim -> claim.getSpec().setVolumeName("v"))
+                .observe();
+
+        assertThat(new PlaceCheck(api, seen).find(pod("new", cpu, placement).getSpec(), List.of(running)).stream())
+                .hasSize(cause == null ? 0 : 1)
+                .allSatisfy(lack -> assertThat(lack.message()).contains(cause));
+    }
+}
