@@ -942,7 +942,8 @@ spec:
                         \ or another one that the operator's administrator has allowed.\
                         \ When set, each pool is spread evenly over the zones and\
                         \ Elasticsearch keeps the copies of a shard in different zones.\
-                        \ The operator needs an additional permission: deploy/zones."
+                        \ An operator for one namespace needs an additional permission:\
+                        \ deploy/zones."
                       maxLength: 317
                       minLength: 1
                       type: string
@@ -1222,11 +1223,13 @@ spec:
                     trial:
                       description: "Auto (the default): before the first running node\
                         \ stops for a changed pod template, the operator starts Elasticsearch\
-                        \ from it in a trial pod. If that fails, no node stops. Never:\
-                        \ nodes restart without a trial."
+                        \ from it in a trial pod. If that fails, no node stops. Required:\
+                        \ a change that could not be tried waits too. Never: nodes\
+                        \ restart without a trial."
                       enum:
                         - Auto
                         - Never
+                        - Required
                       type: string
                   type: object
                 version:

@@ -66,7 +66,7 @@ class TrialVerdictTest {
             """)
     void podWithoutAHost(String obstacles, String event, int seconds, State expected) {
         Pod pod = Serialization.unmarshal("""
-        metadata: {name: trial, uid: u, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+        metadata: {name: trial, uid: uid-trial, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
         spec: {containers: []}
         status: {conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, message: "0/3 nodes are available: %s. preemption: none"}]}
         """.formatted(Fixtures.NOW, obstacles), Pod.class);
