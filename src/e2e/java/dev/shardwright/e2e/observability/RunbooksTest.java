@@ -55,7 +55,8 @@ class RunbooksTest {
         send("PUT", "/yellow", "{}");
         set("indices.breaker.total.limit", "\"5%\"");
         manifest = manifest.putInPool("node", "heap", "440Mi");
-        applyAndWait(cluster, manifest, A_FEW_NODES);
+        cluster.namespace().apply(manifest);
+        Waiting.until("the larger heap", A_FEW_NODES, cluster::progress, () -> cluster.elastic().get("/_nodes/jvm").findValue("heap_init_in_bytes").asLong() == 440L << 20);
         send("DELETE", "/yellow", null);
     }
 

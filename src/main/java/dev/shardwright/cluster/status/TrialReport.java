@@ -17,7 +17,7 @@ final class TrialReport {
     static final Reason SKIPPED = () -> "TrialSkipped";
 
     private static final String CONSEQUENCE = "No node stops until the trial passes. It is repeated when the spec, or a"
-            + " Secret or ConfigMap of the pods changes. To go on without it, set spec.update.trial: Never";
+            + " Secret or ConfigMap of the pods changes. To go on without it, at the risk that a node stays down, set spec.update.trial: Never";
 
     private TrialReport() {}
 
