@@ -2,12 +2,11 @@ package dev.shardwright.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.snapshot.ObjectName;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** Where a cluster that forms on empty volumes gets its data. */
 public record RestoreFrom(
@@ -46,7 +45,7 @@ public record RestoreFrom(
         Wait
     }
 
-    public boolean names(SnapshotRepository repository) {
+    public boolean names(HasMetadata repository) {
         return repositoryRef.name().equals(repository.getMetadata().getName());
     }
 }

@@ -23,7 +23,8 @@ record OwnerRule(ContentRecord own, List<ContentRecord> others, List<String> pre
     }
 
     boolean isOwner(Optional<String> mark) {
-        return mark.filter(name -> name.equals(owner()) || predecessors.contains(name)).isPresent();
+        return mark.filter(name -> name.equals(owner()) || predecessors.contains(name))
+                .isPresent();
     }
 
     /** Two records have an object only if both resources have started at the same time. Both then choose the same one. */

@@ -54,9 +54,16 @@ final class RecordStore {
                 .filter(record -> !record.owner().equals(owner) && !record.isOfOtherCluster(uuid))
                 .filter(record -> !record.released() && mayExist(record, content))
                 .toList();
-        List<String> predecessors = all.stream().filter(record -> record.isOfOtherCluster(uuid)).map(ContentRecord::owner).filter(other -> other.endsWith("/" + resource.getName())).toList();
-return new OwnerRule(
-                withStatus(own, content.getStatus()), others, predecessors, content.getSpec().existing());
+        List<String> predecessors = all.stream()
+                .filter(record -> record.isOfOtherCluster(uuid))
+                .map(ContentRecord::owner)
+                .filter(other -> other.endsWith("/" + resource.getName()))
+                .toList();
+        return new OwnerRule(
+                withStatus(own, content.getStatus()),
+                others,
+                predecessors,
+                content.getSpec().existing());
     }
 
     /** The cluster is asked unless the status and all records agree. */

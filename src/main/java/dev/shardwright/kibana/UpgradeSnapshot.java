@@ -1,7 +1,7 @@
 package dev.shardwright.kibana;
 
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSpecBuilder;

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot;
 
-import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Timestamps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -19,9 +19,9 @@ public final class SuccessorRule {
 
     private SuccessorRule() {}
 
-    /** Reads the bytes of a snapshot, without its system indices. */
-    public static ToLongFunction<SnapshotInfo> sizes(TargetCluster cluster, String repository) {
-        return snapshot -> cluster.require(api -> api.indexSizes(repository, snapshot.name())).entrySet().stream()
+    /** The bytes of a snapshot without its system indices, from the sizes of the indices by the name of a snapshot. */
+    public static ToLongFunction<SnapshotInfo> sizes(Function<String, Map<String, Long>> ofIndices) {
+        return snapshot -> ofIndices.apply(snapshot.name()).entrySet().stream()
                 .filter(index -> !snapshot.featureIndices().contains(index.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();

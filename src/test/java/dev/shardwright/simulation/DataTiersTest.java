@@ -49,7 +49,8 @@ class DataTiersTest {
                     JsonNode object = new ObjectMapper().valueToTree(document);
                     if (object.path("kind").asText().equals("ElasticCluster")
                             && object.path("spec").has("nodePools")) {
-                        ObjectNode spec = object.withObject("/spec").remove(List.of("auth", "secureSettings", "http", "restoreFrom"));
+                        ObjectNode spec = object.withObject("/spec")
+                                .remove(List.of("auth", "secureSettings", "http", "restoreFrom"));
                         spec.path("nodePools").forEach(pool -> ((ObjectNode) pool).remove("autoscaling"));
                         specs.add(Named.of(file.toString(), spec));
                     }

@@ -243,6 +243,7 @@ public final class Cluster {
                 .list()
                 .getItems()
                 .stream()
+                .filter(slice -> slice.getEndpoints() != null)
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .filter(endpoint -> Boolean.TRUE.equals(endpoint.getConditions().getReady()))
                 .map(endpoint -> endpoint.getTargetRef().getName())

@@ -1,7 +1,6 @@
 package dev.shardwright.e2e.observability;
 
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.harness.Changes.applyAndWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -56,7 +55,15 @@ class RunbooksTest {
         set("indices.breaker.total.limit", "\"5%\"");
         manifest = manifest.putInPool("node", "heap", "440Mi");
         cluster.namespace().apply(manifest);
-        Waiting.until("the larger heap", A_FEW_NODES, cluster::progress, () -> cluster.elastic().get("/_nodes/jvm").findValue("heap_init_in_bytes").asLong() == 440L << 20);
+        Waiting.until(
+                "the larger heap",
+                A_FEW_NODES,
+                cluster::progress,
+                () -> cluster.elastic()
+                                .get("/_nodes/jvm")
+                                .findValue("heap_init_in_bytes")
+                                .asLong()
+                        == 440L << 20);
         send("DELETE", "/yellow", null);
     }
 

@@ -78,6 +78,12 @@ class SecondFaultTest {
         cluster.deletePod("single-node-0");
         awaitReadyPod(cluster, pod -> !Pods.uid(pod).equals(uid));
         String second = Pods.uid(cluster.pods().getFirst());
+        namespace
+                .client()
+                .secrets()
+                .inNamespace(namespace.name())
+                .withName("keys")
+                .delete();
         namespace.applySecret("keys", Map.of("s3.client.other.access_key", "a", "s3.client.other.secret_key", "b"));
         awaitReadyPod(cluster, pod -> !Pods.uid(pod).equals(second));
         assertThat(shell(cluster, "bin/elasticsearch-keystore list")).contains("s3.client.other.access_key");

@@ -6,6 +6,7 @@ import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
+import dev.shardwright.api.RepositoryRef;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;

@@ -2,7 +2,6 @@ package dev.shardwright.cluster.resources;
 
 import static dev.shardwright.kubernetes.pods.UserContainers.each;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
@@ -27,11 +26,11 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +38,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * A pod that shows whether Elasticsearch starts from a template. It differs from a node only where it could otherwise
@@ -162,13 +163,17 @@ public final class TrialPod {
     /** Turns the trial pod of a running template into a control pod: it has the settings of that template, not of the spec. */
     public static void asControl(ElasticCluster cluster, NodePool pool, Pod trial, Pod node) {
         Map<String, String> files = node.getMetadata().getAnnotations();
-        Map<String, Object> running = YmlSettings.flatten(new KubernetesSerialization()
-                .unmarshal(files.get(file(PodFiles.SETTINGS)), new TypeReference<Map<String, Object>>() {}));
+        Map<String, Object> running = new LinkedHashMap<>();
+        if (new Load(LoadSettings.builder().build()).loadFromString(files.get(file(PodFiles.SETTINGS)))
+                instanceof Map<?, ?> settings) {
+            settings.forEach((name, value) -> running.put(name.toString(), value));
+        }
         trial.getMetadata()
                 .getAnnotations()
                 .put(
                         file(PodFiles.SETTINGS),
-                        TrialSettings.of(cluster, pool, running, files.containsKey(file(SeedHosts.FILE))));
+                        TrialSettings.of(
+                                cluster, pool, YmlSettings.flatten(running), files.containsKey(file(SeedHosts.FILE))));
         trial.getMetadata().setName(trial.getMetadata().getName() + CONTROL);
     }
 

@@ -2,8 +2,8 @@ package dev.shardwright.preview.check;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.Migration;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;

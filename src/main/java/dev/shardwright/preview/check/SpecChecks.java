@@ -2,11 +2,11 @@ package dev.shardwright.preview.check;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Migration;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Snapshot;

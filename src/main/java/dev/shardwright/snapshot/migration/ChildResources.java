@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.migration;
 
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.FsLocation;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpec.MigrationRepository;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreSpec.LifecyclePolicies;

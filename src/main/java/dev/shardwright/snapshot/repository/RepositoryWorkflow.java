@@ -151,7 +151,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 .map(DataStreamInfo::name)
                 .collect(Collectors.toSet());
         RecoveryChoice choice = new RecoverySnapshotRule(
-                        from, snapshots, hidden, SuccessorRule.sizes(cluster, wanted.name()))
+                        from,
+                        snapshots,
+                        hidden,
+                        SuccessorRule.sizes(taken -> cluster.require(api -> api.indexSizes(wanted.name(), taken))))
                 .choose(uuid);
         run.write(
                 report().restoring().toBuilder().recovery(choice).earlier(null).build());

@@ -144,7 +144,8 @@ record RestorePreparation(
                         cluster(place).require(api -> api.snapshots(place.repository())),
                         spec(),
                         repository(),
-                        SuccessorRule.sizes(cluster(place), place.repository())))
+                        SuccessorRule.sizes(
+                                taken -> cluster(place).require(api -> api.indexSizes(place.repository(), taken)))))
                 : Optional.empty();
     }
 

@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Snapshot;

@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.Drill;
 import dev.shardwright.api.snapshot.Rename;
-import dev.shardwright.api.snapshot.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;

@@ -2,7 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.snapshot.RepositoryRef;
+import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRef;

@@ -1,6 +1,7 @@
-package dev.shardwright.api.snapshot;
+package dev.shardwright.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.snapshot.ObjectName;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
