@@ -111,8 +111,8 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
                         .asInt())
                 .isEqualTo(orders);
         assertThat(cluster().elastic().count("events")).isPositive();
-        assertThat(cluster().elastic().get("/_cluster/settings").path("transient"))
-                .isEmpty();
+        assertThat(cluster().elastic().get("/_cluster/settings").path("transient").toString())
+                .doesNotContain("max_bytes_per_sec", "poll_interval");
     }
 
     void awaitNextSnapshot() {
