@@ -161,7 +161,7 @@ class ManifestsTest {
                 "delete persistentvolumeclaims",
                 "delete persistentvolumes",
                 "create pods/exec",
-                "get nodes",
+                "patch nodes",
                 "get leases.coordination.k8s.io",
                 "create clusterroles.rbac.authorization.k8s.io",
                 "update customresourcedefinitions.apiextensions.k8s.io"

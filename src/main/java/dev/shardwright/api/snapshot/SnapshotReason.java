@@ -557,7 +557,7 @@ public enum SnapshotReason implements Reason {
             Restore,
             "False",
             "the snapshot does not contain the cluster settings or the state of a feature",
-            "correct `includeGlobalState` or `featureStates`, or choose another snapshot"),
+            "create a new Restore with other `includeGlobalState` or `featureStates`, or of another snapshot"),
     NothingToRestore(
             AtOnce,
             Restore,

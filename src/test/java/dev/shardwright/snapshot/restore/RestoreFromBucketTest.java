@@ -1,4 +1,5 @@
 package dev.shardwright.snapshot.restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,4 +161,9 @@ class RestoreFromBucketTest {
         assertThat(new ClusterTuning(Map.of(), "0b", false).limitAfter(400L << 20, Duration.ofSeconds(11)))
                 .isEmpty();
     }
+
+@Test void recoveryThatARestartHasInterruptedEndsSoThatTheNextOneStarts() {
+RestoreWorld world = RestoreWorkflowTest.copying(FakeIndex.Shard.LOST);
+RestoreStatus running = world.status(); asRecovery(world, 1); world.resource.setStatus(running); world.stopAfter(100_000);
+assertThat(world.endsWith("RestoreFailed")).contains("interrupted"); }
 }
