@@ -5,6 +5,7 @@ name: Preview
 
 on:
   pull_request:
+    # Remove this line if the check is required: it would stay pending in other pull requests.
     paths: [clusters/**]
 
 permissions:
@@ -30,6 +31,9 @@ jobs:
           persist-credentials: false
           fetch-depth: 2
 
+      # If your registry needs a login, add docker/login-action here.
+
+      # The kubectl of the runner builds kustomizations. For remote bases, build them in an earlier step.
       # No text of the pull request becomes part of a command: it goes from file to file.
       - name: Compare with the base branch
         id: preview
@@ -37,7 +41,8 @@ jobs:
           git -C new worktree add --quiet --detach ../old HEAD^1
           mkdir -p "old/$FOLDER" "new/$FOLDER"
           code=0
-          docker run --rm --network none --volume "$PWD:/work:ro" --workdir /work/new "$IMAGE" \
+          docker run --rm --network none --volume "$PWD:/work:ro" --workdir /work/new \
+            --volume "$(command -v kubectl):/usr/local/bin/kubectl:ro" "$IMAGE" \
             preview "$FOLDER" --against "../old/$FOLDER" --output markdown >preview.md || code=$?
           [ -s preview.md ] || echo 'There is no preview. The log of the job says why.' >preview.md
           cat preview.md >>"$GITHUB_STEP_SUMMARY"
@@ -50,9 +55,18 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
           NUMBER: ${{ github.event.pull_request.number }}
-        run: gh pr comment "$NUMBER" --edit-last --create-if-none --body-file preview.md
+        run: |
+          export MARKER="<!-- shardwright preview of $FOLDER -->"
+          { echo "$MARKER"; cat preview.md; } >comment.md
+          ids=$(gh api --paginate "repos/$GH_REPO/issues/$NUMBER/comments" \
+            --jq '.[] | select(.user.login == "github-actions[bot]" and (.body | startswith(env.MARKER))) | .id')
+          if [ -n "$ids" ]; then
+            gh api --silent --method PATCH "repos/$GH_REPO/issues/comments/$(head -n 1 <<<"$ids")" --field body=@comment.md
+          else
+            gh pr comment "$NUMBER" --body-file comment.md
+          fi
 
-      # The exit code 3 means that nodes restart or go. To fail for that too, remove its condition.
+      # The exit code 3 means a loss, a restart, or something unknown. To fail for that too, remove its condition.
       - name: Fail if a manifest is invalid
         if: steps.preview.outputs.code != '0' && steps.preview.outputs.code != '3'
         run: exit 1

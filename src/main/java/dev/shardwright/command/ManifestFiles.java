@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class ManifestFiles {
     static final String RENDER = render("convert");
 
-    private static final int MOST_MEGABYTES = 10;
+    static final int MOST_MEGABYTES = 10;
     private static final int LONGEST_PROBLEM = 500;
     private static final Pattern MANIFEST = Pattern.compile("(?i).*[.](ya?ml|json)");
     private static final Pattern TEMPLATE = Pattern.compile("^[\\s-]*+([\\w./-]++: ++)?[{][{]");
@@ -35,31 +35,21 @@ final class ManifestFiles {
 
     private final List<Parsed> files = new ArrayList<>();
     private final String command;
-    private final boolean allowsEmpty;
+    
     private long characters;
 
-    /** The name - stands for the stream. */
-    ManifestFiles(List<String> names, InputStream in) {
-        this(names, in, "convert", false);
-    }
+        ManifestFiles(String command) { this.command = command; }
 
-    private ManifestFiles(List<String> names, InputStream in, String command, boolean allowsEmpty) {
-        this.command = command;
-        this.allowsEmpty = allowsEmpty;
-        for (String name : names) {
+/** The name - stands for the stream. */
+ManifestFiles(List<String> names, InputStream in) { this("convert"); for (String name : names) {
             if (name.equals("-")) {
                 add(TextFile.read("standard input", in, MOST_MEGABYTES));
             } else if (new File(name).isDirectory()) {
-                manifestsIn(name).forEach(file -> add(TextFile.read(file, MOST_MEGABYTES)));
+                manifestsIn(name, false).forEach(file -> add(TextFile.read(file, MOST_MEGABYTES)));
             } else {
                 add(TextFile.read(name, MOST_MEGABYTES));
             }
         }
-    }
-
-    /** @param allowsEmpty whether a directory may have no manifest */
-    static ManifestFiles toPreview(List<String> names, InputStream in, boolean allowsEmpty) {
-        return new ManifestFiles(names, in, "preview", allowsEmpty);
     }
 
     /** The file and the line of the value with this name or index, as in {@code search.yaml:12}. */
@@ -90,12 +80,12 @@ final class ManifestFiles {
         return new InvalidInputException(problem.getMessage());
     }
 
-    private static String render(String command) {
+    static String render(String command) {
         return "run helm template RELEASE CHART -f VALUES, or helm get manifest RELEASE, and " + command
                 + " what it prints";
     }
 
-    private List<String> manifestsIn(String directory) {
+    List<String> manifestsIn(String directory, boolean allowsEmpty) {
         if (Files.exists(Path.of(directory, "Chart.yaml"))) {
             throw new InvalidInputException(directory + " is a Helm chart: " + render(command));
         }
@@ -118,14 +108,18 @@ final class ManifestFiles {
         }
     }
 
-    private void add(TextFile file) {
+    private void add(TextFile file) { count(file); parse(file); }
+
+void count(TextFile file) {
         characters += file.text().length();
         if (characters > (long) MOST_MEGABYTES * TextFile.MEGABYTE) {
             throw new InvalidInputException("with " + file.name() + ", the files are larger than " + MOST_MEGABYTES
                     + " MB: " + command + " them one by one");
         }
-        try {
-            files.add(new Parsed(file, Documents.parse(file.text())));
+        }
+
+List<JsonNode> parse(TextFile file) { try {
+            files.add(new Parsed(file, Documents.parse(file.text()))); return files.getLast().documents().list();
         } catch (SyntaxException e) {
             throw explained(file, e);
         }

@@ -1,4 +1,6 @@
 package dev.shardwright.command;
+import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -28,15 +30,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "preview",
         description = {
-            "Says whether manifests are valid, and which nodes restart, appear or go if you apply them.",
+            "Says whether manifests are valid, what is lost, and which nodes restart or go if you apply them.",
             "It changes nothing. Without --against or --offline, it compares with the cluster of your kubeconfig."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:valid, and nothing restarts; with --offline: valid",
+            "0:all was read, and nothing restarts or is lost; with --offline: valid",
             "1:there is no preview, for example because the cluster does not answer",
             "2:a manifest or the command line is not valid",
-            "3:nodes restart or go, or it is not known whether they do"
+            "3:data or access is lost, nodes restart or go, or that is not known"
         },
         footer = {"", "See docs/preview.md"},
         usageHelpWidth = 110,
@@ -45,7 +47,8 @@ final class PreviewCommand implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int DISRUPTIVE = 3;
 
-    private static final String WITHOUT_CLUSTER = "what only the cluster shows: its health and shards, Secrets that are"
+    private static final String WITH_CLUSTER = "resources that were removed from the files or renamed. Only --against finds their deletion";
+private static final String WITHOUT_CLUSTER = "what only the cluster shows: its health and shards, Secrets that are"
             + " not in the files, quotas, and whether Elasticsearch starts with the settings and the image";
 
     @Parameters(paramLabel = "FILE", description = "YAML or JSON, a directory, or - for standard input")
@@ -75,7 +78,10 @@ final class PreviewCommand implements Callable<Integer> {
             description = "for manifests without a namespace; default: that of the context")
     String namespace;
 
-    @Mixin
+    @Option(names = "--kubectl", paramLabel = "PROGRAM", description = "builds kustomizations if there is no kustomize; default: kubectl")
+String kubectl = "kubectl";
+
+@Mixin
     KubeconfigOptions kubeconfig = new KubeconfigOptions();
 
     @Mixin
@@ -91,11 +97,9 @@ final class PreviewCommand implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         // With an old directory, an empty one means that all its resources are deleted.
-        ManifestFiles files = ManifestFiles.toPreview(names, terminal.in(), !against.isEmpty());
-        Preview preview;
-        try (Baseline baseline = baseline()) {
-            preview = preview(files, baseline);
-        } catch (PreviewFailedException e) {
+        PreviewInput input = new PreviewInput(names, terminal.in(), false, !against.isEmpty(), kubectl);
+Preview preview;
+try { preview = preview(input); } catch (PreviewFailedException e) {
             return fail(e.getMessage() + ". To use no cluster, add --offline or --against OLD");
         }
         terminal.out().writeBytes(format.write(preview).getBytes(UTF_8));
@@ -132,37 +136,33 @@ final class PreviewCommand implements Callable<Integer> {
         return !offline && against.isEmpty();
     }
 
-    private Baseline baseline() {
-        if (usesCluster()) {
-            return LiveCluster.connect(
-                    Optional.ofNullable(kubeconfig.file),
-                    Optional.ofNullable(kubeconfig.context),
-                    Optional.ofNullable(namespace));
-        }
-        String assumed = Objects.requireNonNullElse(namespace, "");
-        if (against.isEmpty()) {
-            return OldFiles.none(assumed, Instant.now());
-        }
-        ManifestFiles old = ManifestFiles.toPreview(against, terminal.in(), true);
-        return OldFiles.of(Manifest.allIn(old.documents(), assumed), assumed, Instant.now());
-    }
+    private Preview preview(PreviewInput input) {
+Optional<PreviewInput> old = against.isEmpty() ? Optional.empty() : Optional.of(new PreviewInput(against, terminal.in(), true, true, kubectl));
+List<ResourceReport> reports = usesCluster() ? withCluster(input) : withFiles(input, old);
+List<String> skipped = UnreadInput.of(input, old);
+// A wrong path must not look like a change that is safe.
+if (reports.isEmpty() && !(usesCluster() && Manifest.allIn(input.files.documents(), "").stream().anyMatch(Manifest::isSecret))) {
+throw new InvalidInputException(input.skipped.isEmpty() ? "no resource of Shardwright is in " + String.join(", ", names).replaceAll("^-$", "standard input") : input.skipped.getFirst().why()); }
+return new Preview(usesCluster() || old.isPresent(), reports, List.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER), skipped); }
 
-    private Preview preview(ManifestFiles files, Baseline baseline) {
-        List<Manifest> manifests = Manifest.allIn(files.documents(), baseline.defaultNamespace());
-        List<ResourceReport> reports = Previewer.reports(manifests, baseline, !withoutChecklist);
-        // A wrong path must not look like a change that is safe.
-        if (reports.isEmpty() && !(usesCluster() && manifests.stream().anyMatch(Manifest::isSecret))) {
-            throw new InvalidInputException("no resource of Shardwright is in "
-                    + String.join(", ", names).replaceAll("^-$", "standard input"));
-        }
-        FindingPlaces places = new FindingPlaces(files, manifests);
-        return new Preview(
-                usesCluster() || !against.isEmpty(),
-                reports.stream().map(places::addTo).toList(),
-                usesCluster() ? List.of() : List.of(WITHOUT_CLUSTER));
-    }
+private List<ResourceReport> withCluster(PreviewInput input) {
+try (Baseline cluster = LiveCluster.connect(Optional.ofNullable(kubeconfig.file), Optional.ofNullable(kubeconfig.context), Optional.ofNullable(namespace))) {
+return reports(input, Manifest.allIn(input.files.documents(), cluster.defaultNamespace()), cluster); } }
 
-    private int fail(String problem) {
+private List<ResourceReport> withFiles(PreviewInput input, Optional<PreviewInput> old) {
+String assumed = Objects.requireNonNullElse(namespace, "");
+Environments environments = new Environments(List.of(input.sources, old.map(side -> side.sources).orElse(List.of())), assumed);
+List<ResourceReport> all = new ArrayList<>();
+for (List<String> environment : environments.all()) {
+OldFiles baseline = old.map(side -> OldFiles.of(environments.manifests(environment, side.sources), assumed, Instant.now())).orElseGet(() -> OldFiles.none(assumed, Instant.now()));
+reports(input, environments.manifests(environment, input.sources), baseline).forEach(report -> all.add(ResourceReportBuilder.builder(report).environment(String.join("/", environment)).build())); }
+return all; }
+
+private List<ResourceReport> reports(PreviewInput input, List<Manifest> manifests, Baseline baseline) {
+FindingPlaces places = new FindingPlaces(input.files, manifests);
+return Previewer.reports(manifests, baseline, !withoutChecklist).stream().map(places::addTo).toList(); }
+
+private int fail(String problem) {
         terminal.err().println("preview: " + RootCommand.oneLine(problem));
         return FAILED;
     }

@@ -1,4 +1,7 @@
 package dev.shardwright.preview;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -70,4 +73,18 @@ public record Manifest(ResourceId id, ObjectNode json) {
         }
         return copy;
     }
+
+/** The name of the Secret that it is, or creates. */
+public Optional<String> secretName() { return switch (id.kind()) {
+case "Secret", "SealedSecret" -> Optional.of(id.name());
+case "ExternalSecret" -> Optional.of(json.at("/spec/target/name").asText(id.name()));
+case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
+default -> Optional.empty(); }; }
+
+/** The objects of other products that are on only one of two sides in this form. */
+public static List<Manifest> changedOthers(List<Manifest> before, List<Manifest> after) {
+Map<Manifest, Integer> balance = new LinkedHashMap<>();
+before.forEach(manifest -> balance.merge(manifest, -1, Integer::sum));
+after.forEach(manifest -> balance.merge(manifest, 1, Integer::sum));
+return balance.entrySet().stream().filter(entry -> entry.getValue() != 0 && !entry.getKey().isOurs()).map(Map.Entry::getKey).toList(); }
 }

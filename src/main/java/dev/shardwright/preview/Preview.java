@@ -1,4 +1,5 @@
 package dev.shardwright.preview;
+import java.util.stream.Stream;
 
 import dev.shardwright.preview.ResourceReport.Change;
 import java.util.List;
@@ -9,16 +10,16 @@ import java.util.Set;
  *
  * @param compared whether there was a cluster or an old file to compare with
  * @param unchecked what could not be found out about any resource
+ * @param skipped input that was not read, and that can matter
  */
-public record Preview(boolean compared, List<ResourceReport> reports, List<String> unchecked) {
-    /** The kinds that have pods, or that can change the pods of a cluster. */
-    private static final Set<String> WITH_PODS = Set.of("ElasticCluster", "Kibana", "SnapshotRepository");
+public record Preview(boolean compared, List<ResourceReport> reports, List<String> unchecked, List<String> skipped) {
 
     /** The results of a preview, in the order of their importance. */
     public enum Result {
         Invalid,
-        Disruptive,
-        /** It is not known whether nodes restart. */
+        /** Something is lost, or pods stop. */
+Disruptive,
+/** That is not known. */
         Unknown,
         NoRestart,
         /** Nothing was compared. */
@@ -26,21 +27,21 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
     }
 
     public Result result() {
-        return reports.stream().map(this::of).min(Result::compareTo).orElse(compared ? Result.NoRestart : Result.Valid);
+        return Stream.concat(reports.stream().map(this::of), skipped.stream().map(any -> Result.Unknown)).min(Result::compareTo).orElse(compared ? Result.NoRestart : Result.Valid);
     }
 
     public Result of(ResourceReport report) {
         if (!report.problems().isEmpty()) {
             return Result.Invalid;
         }
-        if (report.pools().stream().anyMatch(pool -> pool.action().disrupts())) {
+        if (!report.losses().isEmpty() || report.pools().stream().anyMatch(pool -> pool.action().disrupts())) {
             return Result.Disruptive;
         }
         if (!compared) {
             return Result.Valid;
         }
         return report.change() == Change.UNKNOWN
-                        && WITH_PODS.contains(report.id().kind())
+                        
                 ? Result.Unknown
                 : Result.NoRestart;
     }

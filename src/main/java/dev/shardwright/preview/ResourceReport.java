@@ -1,4 +1,6 @@
 package dev.shardwright.preview;
+import dev.shardwright.preview.ResourceReportBuilder;
+import java.util.stream.Stream;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.List;
  * @param blocked what would hold the change now, such as {@code search-data-3 has the only copy of logs-7[0]}
  * @param notes other effects, such as a volume that grows
  * @param unchecked what the preview could not find out, and why
+ * @param fields the changed fields that are not among the causes of its pools
+ * @param environment the folder that tells it from a resource of the same name; usually empty
  */
 @RecordBuilder
 public record ResourceReport(
@@ -23,9 +27,12 @@ public record ResourceReport(
         List<PreviewFinding> warnings,
         List<String> blocked,
         List<String> notes,
-        List<String> unchecked) {
+        List<String> unchecked, List<Loss> losses, List<String> fields, String environment) {
 
-    public ResourceReport {
+public ResourceReport {
+losses = losses == null ? List.of() : List.copyOf(losses);
+fields = fields == null ? List.of() : List.copyOf(fields);
+environment = environment == null ? "" : environment;
         change = change == null ? Change.UNKNOWN : change;
         pools = pools == null ? List.of() : List.copyOf(pools);
         problems = problems == null ? List.of() : List.copyOf(problems);
@@ -47,4 +54,9 @@ public record ResourceReport(
     public static ResourceReportBuilder of(ResourceId id, Change change) {
         return ResourceReportBuilder.builder().id(id).change(change);
     }
+
+public ResourceReport losing(List<Loss> more) { return ResourceReportBuilder.builder(this).losses(Stream.concat(losses.stream(), more.stream()).toList()).build(); }
+
+/** A copy that names something that was not found out, and that can matter. */
+public ResourceReport unknown(String what) { return ResourceReportBuilder.builder(this).change(Change.UNKNOWN).unchecked(Stream.concat(unchecked.stream(), Stream.of(what)).toList()).build(); }
 }

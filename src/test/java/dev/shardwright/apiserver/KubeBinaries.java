@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the folder with etcd, kube-apiserver, kubectl and promtool. {@code make kube} creates it. */
-final class KubeBinaries {
+public final class KubeBinaries {
     /** System property that names the folder; without it, the newest one in the cache is taken. */
     static final String PROPERTY = "shardwright.kube.bin";
 
@@ -22,7 +22,7 @@ final class KubeBinaries {
 
     private KubeBinaries() {}
 
-    static Path folder() {
+public     static Path folder() {
         String named = System.getProperty(PROPERTY, System.getenv().getOrDefault("SHARDWRIGHT_KUBE_BIN", ""));
         Path place = named.isEmpty() ? cache() : Path.of(named);
         return (named.isEmpty() ? newestIn(place) : Optional.of(place).filter(KubeBinaries::isComplete))

@@ -17,7 +17,7 @@ import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.live.ClusterChanges;
 import dev.shardwright.preview.live.ElasticsearchReading;
 import dev.shardwright.preview.live.Findings;
-import dev.shardwright.preview.live.Forecast;
+import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ReadState;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

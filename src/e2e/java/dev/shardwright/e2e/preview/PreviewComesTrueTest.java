@@ -1,4 +1,6 @@
 package dev.shardwright.e2e.preview;
+import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.preview.Loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,7 +86,7 @@ class PreviewComesTrueTest {
         cluster = namespace.apply(ONE).awaitGreen();
 
         assertThat(preview("editor", ONE).pools()).isEmpty();
-        applyAsPreviewed(TWO, preview("editor", TWO), "ADD single-extra-0");
+        deletionOfAnIndex();applyAsPreviewed(TWO, preview("editor", TWO), "ADD single-extra-0");
         restartOfTheOnlyCopy();
         removal();
 
@@ -115,7 +117,20 @@ class PreviewComesTrueTest {
         assertHappens(blocked, before, "RESTART single-extra-0");
     }
 
-    private void removal() {
+    private void deletionOfAnIndex() {
+for (String index : List.of("app-2020.01.01", "app-2999.01.01")) { cluster.elastic().send("PUT", "/" + index, "{\"settings\": {\"number_of_replicas\": 0}}"); }
+String lifecycle = """
+                apiVersion: shardwright.dev/v1alpha1
+                kind: IndexLifecycle
+                metadata: {name: app}
+                spec: {clusterRef: {name: single}, indices: [app-*], rules: {deleteAfter: 9d}, allowDeletionWithoutSnapshot: true}
+                """;
+assertThat(preview("editor", lifecycle).losses()).flatMap(Loss::names).containsExactly("app-2020.01.01");
+namespace.apply(lifecycle);
+Waiting.until("the deletion", Cluster.FORMATION, cluster::progress, () -> !cluster.elastic().get("/app-*").has("app-2020.01.01"));
+assertThat(cluster.elastic().get("/app-*")).hasSize(1); }
+
+private void removal() {
         assertThat(preview("editor", ONE).blocked())
                 .singleElement()
                 .asString()
@@ -167,7 +182,9 @@ class PreviewComesTrueTest {
         cluster.elastic().send("PUT", "/logs/_settings", settings);
     }
 
-    private ResourceReport preview(String user, ClusterManifest manifest) {
+    private ResourceReport preview(String user, ClusterManifest manifest) { return preview(user, manifest.yaml()); }
+
+private ResourceReport preview(String user, String yaml) {
         Config admin = namespace.client().getConfiguration();
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(admin.getMasterUrl())
@@ -188,7 +205,7 @@ class PreviewComesTrueTest {
                 .build();
         try (LiveCluster live = new LiveCluster(client, namespace.name())) {
             ResourceReport report = live.compare(
-                            Manifest.allIn(Documents.parse(manifest.yaml()).list(), namespace.name()))
+                            Manifest.allIn(Documents.parse(yaml).list(), namespace.name()))
                     .getFirst();
             Console.print("  preview as " + user + ": " + report);
             return report;

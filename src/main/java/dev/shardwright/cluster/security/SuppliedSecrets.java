@@ -33,7 +33,7 @@ public record SuppliedSecrets(ElasticCluster cluster, Function<String, Optional<
 
     /** The keystore that follows a stored one. All Secrets of spec.secureSettings must be known. */
     public Keystore keystore(Optional<Secret> stored, RepositoryNeeds repositories, Set<String> running) {
-        SecureSettings merged = SecureSettings.merge(cluster, stored, secrets, repositories, running, true, now);
+        SecureSettings merged = SecureSettings.merge(cluster, stored, secrets, repositories, running, false, now);
         return new Keystore(
                 merged.secret(),
                 merged.generation(),

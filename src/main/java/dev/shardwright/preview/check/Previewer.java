@@ -1,4 +1,6 @@
 package dev.shardwright.preview.check;
+import dev.shardwright.preview.Placeholders;
+import dev.shardwright.preview.schema.Violation;
 
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.preview.Baseline;
@@ -86,10 +88,10 @@ public final class Previewer {
                     : CrdCheck.of(manifest.json()).stream()
                             .map(PreviewFinding::of)
                             .toList();
-            if (problems.isEmpty()) {
-                problems = unreadable(manifest);
-            }
-            if (!problems.isEmpty()) {
+            boolean lacksValues = !Placeholders.needed(manifest).isEmpty();
+if (lacksValues) { problems = problems.stream().filter(problem -> !problem.reason().equals(Violation.Type.InvalidField.name())).toList(); }
+else if (problems.isEmpty()) { problems = unreadable(manifest); }
+if (lacksValues || !problems.isEmpty()) {
                 refused.add(manifest.id());
             }
             reports.put(

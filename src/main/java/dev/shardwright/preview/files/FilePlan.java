@@ -1,4 +1,6 @@
 package dev.shardwright.preview.files;
+import dev.shardwright.preview.explain.RestartCauses;
+import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -34,7 +36,7 @@ record FilePlan(
         ElasticCluster effective,
         NodeIdentities identities,
         Keystore keystore,
-        List<NodePlan> nodes,
+        Forecast forecast,
         List<Problem> problems,
         Optional<Problem> shrunk) {
 
@@ -79,8 +81,7 @@ record FilePlan(
                 source,
                 effective,
                 draft.identities(),
-                keystore,
-                plan.nodes(),
+                keystore, new Forecast(effective, seen, plan, now),
                 problems,
                 VolumeSizes.shrunk(effective, seen, plan.nodes()));
     }
@@ -99,7 +100,5 @@ record FilePlan(
         return effective.getSpec().pool(name);
     }
 
-    PodInputs inputs(String pool) {
-        return PodInputs.of(effective, pool(pool).orElseThrow(), keystore.generation());
-    }
+    RestartCauses.Sources sources() { return new RestartCauses.Sources(asked().getSpec(), source.repositories(), identities); }
 }

@@ -1,4 +1,5 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.Forecast;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,6 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.PoolChanges;
+import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
@@ -33,7 +35,7 @@ import java.util.Set;
 
 /** Says what the plan for a changed spec does to the nodes, why, and what blocks it. It has no side effects. */
 public final class ClusterChanges {
-    private static final String PENDING = "pending before this change";
+    
     private static final int NAMED = 5;
 
     private final Optional<Forecast> before;
@@ -49,116 +51,23 @@ public final class ClusterChanges {
     }
 
     /** @param before the plan for the current spec; empty if there is none, or if it is not known */
-    public static void describe(Optional<Forecast> before, Forecast after, Findings findings) {
-        ClusterChanges changes = new ClusterChanges(before, after, findings);
-        changes.pools();
+    public static void describe(Optional<Forecast> before, Forecast after, Findings findings) { describe(before, after, (pool, field) -> List.of(field.text()), findings); }
+
+static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, Findings findings) { ClusterChanges changes = new ClusterChanges(before, after, findings);
+        changes.pools(causes);
         changes.problems();
         changes.obstacles();
         changes.trials();
         changes.volumes();
     }
 
-    private void pools() {
-        Map<String, Map<Action, List<NodePlan>>> pools = new LinkedHashMap<>();
-        for (NodePlan node : after.plan().nodes()) {
-            action(node).ifPresent(action -> pools.computeIfAbsent(node.pool(), pool -> new EnumMap<>(Action.class))
-                    .computeIfAbsent(action, none -> new ArrayList<>())
-                    .add(node));
-        }
-        pools.forEach((pool, actions) -> actions.forEach((action, nodes) -> findings.pools.add(new PoolChange(
-                pool, action, nodes.stream().map(NodePlan::node).toList(), causes(pool, action, nodes)))));
+    private void pools(PoolChanges.Causes causes) { findings.pools.addAll(new PoolChanges(before, after, outlook.drains(), causes).list());
         findings.nodes = (int) after.plan().nodes().stream()
                 .filter(node -> node.view().pod().isPresent())
                 .count();
         if (after.cluster().getSpec().hibernate() && findings.nodes == 0) {
             findings.notes.add("spec.hibernate is true: no node runs, and changes take effect when the nodes start");
         }
-    }
-
-    private Optional<Action> action(NodePlan node) {
-        if (after.cluster().getSpec().hibernate()) {
-            return node.view().pod().map(pod -> Action.STOP);
-        }
-        return switch (node.intent()) {
-            case Create -> Optional.of(Action.ADD);
-            case Restart -> Optional.of(Action.RESTART);
-            case Remove -> Optional.of(Action.REMOVE);
-            case Keep -> node.replacement().map(volume -> Action.RESTART);
-        };
-    }
-
-    private List<String> causes(String pool, Action action, List<NodePlan> nodes) {
-        Set<String> causes = new LinkedHashSet<>();
-        switch (action) {
-            case RESTART -> nodes.forEach(node -> causes.addAll(restartCauses(node)));
-            case STOP -> causes.add("spec.hibernate is true");
-            case ADD -> sizeCause(pool).ifPresent(causes::add);
-            case REMOVE -> {
-                sizeCause(pool).ifPresent(causes::add);
-                Optional.ofNullable(outlook.drains().get(pool)).ifPresent(drain -> causes.add(text(drain)));
-            }
-        }
-        return List.copyOf(causes);
-    }
-
-    private List<String> restartCauses(NodePlan node) {
-        if (node.intent() == Intent.Keep) {
-            return List.of(PENDING + ": " + node.node() + " gets a new volume");
-        }
-        Optional<String> other = Outlook.otherRestartCause(node);
-        if (other.isPresent()) {
-            return List.of(PENDING + ": " + other.get());
-        }
-        Optional<PodInputs> old = before.flatMap(plan -> plan.inputs(node.pool()));
-        if (old.isEmpty()) {
-            return differences(node);
-        }
-        List<ChangedField> edited =
-                PodChanges.between(old.get(), after.inputs(node.pool()).orElseThrow());
-        List<String> causes =
-                new ArrayList<>(edited.stream().map(ChangedField::text).toList());
-        String runs = Observation.revisionOf(node.view().pod().orElseThrow());
-        if (!runs.equals(old.get().revision())) {
-            differences(before.get().node(node.node()).orElse(node))
-                    .forEach(difference -> causes.add(PENDING + ": " + difference));
-        }
-        return causes;
-    }
-
-    /**
-     * The differences between the pod of a node and the spec. Releases up to f8f6de86 have not stored the fields of
-     * their revisions.
-     */
-    private static List<String> differences(NodePlan node) {
-        List<ChangedField> fields = node.view().changes();
-        return fields.isEmpty()
-                ? List.of("the pods run an earlier spec")
-                : fields.stream().map(ChangedField::text).toList();
-    }
-
-    private Optional<String> sizeCause(String pool) {
-        if (before.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Integer> old = before.get().cluster().getSpec().pool(pool).map(NodePool::replicas);
-        Optional<Integer> wanted = after.cluster().getSpec().pool(pool).map(NodePool::replicas);
-        String field = "spec.nodePools[" + pool + "]";
-        if (old.equals(wanted)) {
-            return Optional.of(
-                    before.get().cluster().getSpec().hibernate() ? "spec.hibernate: true -> false" : PENDING);
-        }
-        if (old.isEmpty() || wanted.isEmpty()) {
-            return Optional.of(field + (old.isEmpty() ? " is new" : " is removed"));
-        }
-        return Optional.of(field + ".replicas: " + old.get() + " -> " + wanted.get());
-    }
-
-    private static String text(Outlook.Drain drain) {
-        return "drains " + Quantities.text(drain.bytes())
-                + (drain.unknown() > 0 ? " and shards of unknown size (" + drain.unknown() + ")" : "")
-                + (drain.percentFull().isPresent()
-                        ? "; the others will be " + drain.percentFull().getAsLong() + " % full"
-                        : "");
     }
 
     private void problems() {

@@ -1,4 +1,6 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.RestartCauses;
+import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -64,7 +66,7 @@ final class ClusterPreview {
         if (changed.needsElasticsearch()) {
             changed = plan(after, secrets, poll(changed, oldSecrets.orElse(secrets), client));
         }
-        ClusterChanges.describe(current, changed, findings);
+        ClusterChanges.describe(current, changed, new RestartCauses(before.orElse(after).sources(found), after.sources(found)), findings);
         describeSecrets(secrets, current, changed);
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);

@@ -1,4 +1,5 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.EffectiveSpec;

@@ -1,4 +1,5 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.RestartCauses;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecureSettingsRef;
@@ -52,4 +53,6 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
     EffectiveSpec.Draft draft(Observation found) {
         return EffectiveSpec.draft(asked, repositories, found);
     }
+
+RestartCauses.Sources sources(Observation found) { return new RestartCauses.Sources(asked.getSpec(), repositories, draft(found).identities()); }
 }

@@ -1,4 +1,5 @@
 package dev.shardwright.preview.live;
+import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -55,8 +56,10 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
      */
     static ElasticsearchReading of(
             Forecast forecast, Function<List<Endpoint>, Target> target, KubernetesClient client, ApiServer api) {
-        ObjectMeta cluster = forecast.cluster().getMetadata();
-        List<Pod> pods = RunningNode.toAsk(forecast.seen().pods());
+        return forwarded(forecast.cluster().getMetadata(), RunningNode.toAsk(forecast.seen().pods()), client, api, nodes -> read(forecast, target.apply(nodes)), ElasticsearchReading::failed); }
+
+/** Asks through port-forwards to at least one pod. */
+static <T> T forwarded(ObjectMeta cluster, List<Pod> pods, KubernetesClient client, ApiServer api, Function<List<Endpoint>, T> ask, Function<String, T> failed) {
         try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
             api.requirePortForward(
                     cluster.getNamespace(), pods.getFirst().getMetadata().getName());
@@ -67,11 +70,11 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
                                 new PodLogin(node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
                         .ifPresent(login -> nodes.addAll(forwards.to(pod, login).endpoints()));
             }
-            return read(forecast, target.apply(nodes));
+            return ask.apply(nodes);
         } catch (ApiServer.DeniedException e) {
-            return failed(e.getMessage());
+            return failed.apply(e.getMessage());
         } catch (KubernetesClientException e) {
-            return failed("no port-forward to the nodes: " + Rejection.message(e));
+            return failed.apply("no port-forward to the nodes: " + Rejection.message(e));
         }
     }
 

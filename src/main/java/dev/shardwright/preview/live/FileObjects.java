@@ -40,7 +40,7 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
     /** The object in the files that provides a Secret without showing its content, such as a SealedSecret. */
     Optional<ResourceId> hiddenSourceOf(String secret) {
         return manifests.stream()
-                .filter(manifest -> secretOf(manifest).equals(Optional.of(secret)))
+                .filter(manifest -> manifest.secretName().equals(Optional.of(secret)))
                 .filter(manifest -> !manifest.id().kind().equals("Secret")
                         || ManifestSecret.read(manifest).isEmpty())
                 .map(Manifest::id)
@@ -48,19 +48,7 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
     }
 
     static boolean mayConcernPods(Manifest manifest) {
-        return manifest.id().kind().equals("ConfigMap") || secretOf(manifest).isPresent();
-    }
-
-    /** The name of the Secret that an object is, or creates. */
-    private static Optional<String> secretOf(Manifest manifest) {
-        JsonNode json = manifest.json();
-        String name = manifest.id().name();
-        return switch (manifest.id().kind()) {
-            case "Secret", "SealedSecret" -> Optional.of(name);
-            case "ExternalSecret" -> Optional.of(json.at("/spec/target/name").asText(name));
-            case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
-            default -> Optional.empty();
-        };
+        return manifest.id().kind().equals("ConfigMap") || manifest.secretName().isPresent();
     }
 
     private <T extends HasMetadata> Optional<T> applied(Class<T> kind, String name, Optional<ObjectNode> file) {

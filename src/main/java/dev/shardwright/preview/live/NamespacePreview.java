@@ -1,4 +1,7 @@
 package dev.shardwright.preview.live;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.shardwright.preview.loss.LossRule;
+import dev.shardwright.preview.explain.Forecast;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ClusterRef;
@@ -100,8 +103,13 @@ final class NamespacePreview {
         } else if (run.after().isPresent() && run.is(Kibana.class)) {
             kibana(run);
         }
-        return run.findings().report(run.id(), run.change());
-    }
+        ResourceReport report = run.findings().report(run.id(), run.change());
+if (run.after().isEmpty() || !report.problems().isEmpty()) { return report; }
+LossRule rule = new LossRule(run.id().kind(), run.before().map(json -> json.path("spec")).orElse(MissingNode.getInstance()), run.after().get().path("spec"));
+return new DueDeletions(namespace, client, this::runningCluster).addTo(rule.addTo(report), run); }
+
+private Optional<ClusterSpec> runningCluster(String name) {
+return namespace.known(ElasticCluster.class, denied -> {}).stream().filter(run -> run.id().name().equals(name)).findFirst().flatMap(this::clusterBefore); }
 
     private void cluster(DryRun run) {
         Findings findings = run.findings();

@@ -1,4 +1,6 @@
 package dev.shardwright.preview.output;
+import dev.shardwright.preview.Loss;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -24,7 +26,7 @@ final class JsonPreview {
         ObjectNode root = JSON.createObjectNode().put("result", preview.result().name());
         ArrayNode resources = root.putArray("resources");
         preview.reports().forEach(report -> resources.add(resource(report, preview.of(report))));
-        preview.unchecked().forEach(root.putArray("unchecked")::add);
+        Stream.concat(preview.skipped().stream(), preview.unchecked().stream()).forEach(root.putArray("unchecked")::add);
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
         } catch (JsonProcessingException e) {
@@ -53,7 +55,11 @@ final class JsonPreview {
         report.blocked().forEach(resource.putArray("blocked")::add);
         report.notes().forEach(resource.putArray("notes")::add);
         report.unchecked().forEach(resource.putArray("unchecked")::add);
-        return resource;
+        resource.put("environment", report.environment());
+report.fields().forEach(resource.putArray("fields")::add);
+ArrayNode losses = resource.putArray("losses");
+for (Loss loss : report.losses()) { loss.names().forEach(losses.addObject().put("of", loss.of().name()).put("message", loss.message()).putArray("names")::add); }
+return resource;
     }
 
     private static void findings(List<PreviewFinding> findings, ArrayNode into) {

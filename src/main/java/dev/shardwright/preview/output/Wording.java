@@ -1,4 +1,11 @@
 package dev.shardwright.preview.output;
+import java.util.stream.Collectors;
+import dev.shardwright.preview.Loss;
+import java.util.Map;
+import java.util.Set;
+import java.util.EnumMap;
+import java.util.Comparator;
+import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 
 import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.Preview;
@@ -17,7 +24,8 @@ record Wording(Preview preview) {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9.]*");
-    private static final int LONGEST_LINE = 2_000;
+    private static final Set<String> WITH_PODS = Set.of("ElasticCluster", "Kibana", "SnapshotRepository");
+private static final int LONGEST_LINE = 2_000;
 
     /** A text from the user's files as one line of visible characters. */
     static String line(String text) {
@@ -34,7 +42,7 @@ record Wording(Preview preview) {
 
     /** The resources about which there is something to say. */
     List<ResourceReport> shown() {
-        return preview.reports().stream().filter(report -> !isQuiet(report)).toList();
+        return preview.reports().stream().filter(report -> !isQuiet(report)).sorted(Comparator.comparing(report -> report.losses().isEmpty())).toList();
     }
 
     /** The first line of a report. It has no text from the files. */
@@ -42,8 +50,8 @@ record Wording(Preview preview) {
         String result =
                 switch (preview.result()) {
                     case Invalid -> "Invalid: " + count(problems(), "problem") + " must be corrected";
-                    case Disruptive -> "Nodes restart or go";
-                    case Unknown -> "Nodes may restart: not everything could be compared";
+                    case Disruptive -> disruption();
+                    case Unknown -> "Nodes may restart, or data may go: not everything could be compared";
                     case NoRestart -> "Nothing restarts";
                     case Valid -> "Valid. Nothing was compared";
                 };
@@ -55,13 +63,24 @@ record Wording(Preview preview) {
                 + (quiet == 1 ? " is " : " are ") + (preview.compared() ? "unchanged." : "valid.");
     }
 
-    /** A cluster has only its name. The namespace is shown if there are several. */
-    String title(ResourceId id) {
+    private String disruption() {
+List<Loss> losses = preview.reports().stream().flatMap(report -> report.losses().stream()).toList();
+boolean stops = preview.reports().stream().flatMap(report -> report.pools().stream()).anyMatch(pool -> pool.action().disrupts());
+return losses.isEmpty() ? "Nodes restart or go" : "Deletes or overwrites " + lost(losses) + (stops ? ". Nodes restart or go" : ""); }
+
+/** For example {@code indices (2 now), access}. */
+private static String lost(List<Loss> losses) {
+Map<Loss.Of, Integer> known = new EnumMap<>(Loss.Of.class);
+losses.forEach(loss -> known.merge(loss.of(), loss.names().size(), Integer::sum));
+return known.entrySet().stream().map(of -> of.getKey() + (of.getValue() == 0 ? "" : " (" + of.getValue() + " now)")).collect(Collectors.joining(", ")); }
+
+/** A cluster has only its name. The namespace is shown if there are several. */
+String title(ResourceReport report) { ResourceId id = report.id();
         boolean several = preview.reports().stream()
                 .anyMatch(other -> !other.id().namespace().equals(id.namespace()));
         return (id.kind().equals("ElasticCluster") ? "" : name(id.kind()) + " ")
                 + (several && !id.namespace().isEmpty() ? name(id.namespace()) + "/" : "")
-                + name(id.name());
+                + name(id.name()) + (report.environment().isEmpty() ? "" : " in " + name(report.environment()));
     }
 
     /** A summary such as {@code 5 of 8 nodes restart, 1 is removed}. It has no text from the files. */
@@ -80,7 +99,8 @@ record Wording(Preview preview) {
                 effects.add((effects.isEmpty() ? all : String.valueOf(nodes)) + " " + verb(action, nodes));
             }
         }
-        String state = state(report, effects.isEmpty());
+        if (!report.losses().isEmpty()) { effects.addFirst("loses " + lost(report.losses())); }
+String state = state(report, effects.isEmpty());
         if (!state.isEmpty()) {
             effects.addFirst(state);
         }
@@ -95,7 +115,7 @@ record Wording(Preview preview) {
         return switch (report.change()) {
             case NEW -> "new";
             case DELETED -> "deleted";
-            case UNKNOWN -> result == Preview.Result.Unknown ? "nodes may restart" : alone ? "valid" : "";
+            case UNKNOWN -> result == Preview.Result.Unknown ? (WITH_PODS.contains(report.id().kind()) ? "nodes may restart" : "not fully compared") : alone ? "valid" : "";
             case UNCHANGED -> alone ? "unchanged" : "";
             case CHANGED -> !alone ? "" : report.nodes() > 0 ? "changed, nothing restarts" : "changed";
         };
@@ -112,7 +132,7 @@ record Wording(Preview preview) {
 
     private boolean isQuiet(ResourceReport report) {
         return (report.change() == Change.UNCHANGED || !preview.compared())
-                && report.pools().isEmpty()
+                && report.pools().isEmpty() && report.losses().isEmpty()
                 && report.problems().isEmpty()
                 && report.warnings().isEmpty()
                 && report.blocked().isEmpty()

@@ -62,11 +62,11 @@ public final class Kinds {
     }
 
     private static JsonNode read(Class<?> type) {
-        String file = "/dev/shardwright/crds/" + HasMetadata.getFullResourceName(type) + ".yaml";
+        return document("/dev/shardwright/crds/" + HasMetadata.getFullResourceName(type) + ".yaml").at("/spec/versions/0/schema/openAPIV3Schema"); }
+
+static JsonNode document(String file) {
         try (InputStream in = Objects.requireNonNull(Kinds.class.getResourceAsStream(file), file)) {
-            JsonNode crd =
-                    Documents.parse(new String(in.readAllBytes(), UTF_8)).list().getFirst();
-            return crd.at("/spec/versions/0/schema/openAPIV3Schema");
+            return Documents.parse(new String(in.readAllBytes(), UTF_8)).list().getFirst();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

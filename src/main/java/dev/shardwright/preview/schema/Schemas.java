@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Reads the parts of an OpenAPI schema that say where the schema of a value is. */
 final class Schemas {
-    private static final String KEYS = "x-kubernetes-list-map-keys";
+    static final String KEYS = "x-kubernetes-list-map-keys";
 
     private Schemas() {}
 

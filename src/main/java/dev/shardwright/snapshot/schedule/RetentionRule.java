@@ -54,10 +54,12 @@ final class RetentionRule {
                 .map(run -> deletion(view, run, run.expiring().orElseThrow()));
     }
 
-    Optional<Change> next() {
+    Optional<Change> next() { return all().stream().findFirst(); }
+
+List<Change> all() {
         List<Change> deletions = new ArrayList<>(good());
         deletions.addAll(bad());
-        return deletions.stream().findFirst();
+        return deletions;
     }
 
     /** When the next snapshot reaches the highest age. */

@@ -1,4 +1,4 @@
-package dev.shardwright.preview.live;
+package dev.shardwright.preview.explain;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -35,22 +35,22 @@ public record Forecast(ElasticCluster cluster, Observation seen, Plan plan, Inst
     }
 
     /** Whether a rule depends on facts from Elasticsearch. */
-    boolean needsElasticsearch() {
+    public boolean needsElasticsearch() {
         return with(NodePlanStatus.Intent.Restart).findAny().isPresent()
                 || plan.needsSizes()
                 || plan.problems().stream().anyMatch(problem -> problem.reason() == ConditionReason.CheckingUpgrade);
     }
 
-    Stream<NodePlan> with(NodePlanStatus.Intent intent) {
+    public Stream<NodePlan> with(NodePlanStatus.Intent intent) {
         return plan.nodes().stream().filter(node -> node.intent() == intent);
     }
 
-    Optional<NodePlan> node(String name) {
+    public Optional<NodePlan> node(String name) {
         return plan.nodes().stream().filter(node -> node.node().equals(name)).findFirst();
     }
 
     /** The inputs of the pods of a pool; empty if the spec does not have the pool. */
-    Optional<PodInputs> inputs(String pool) {
+    public Optional<PodInputs> inputs(String pool) {
         return cluster.getSpec().pool(pool).map(found -> PodInputs.of(cluster, found, seen.secureSettings()));
     }
 }
