@@ -1,71 +1,101 @@
 package dev.shardwright.command;
-import dev.shardwright.convert.text.SyntaxException;
-import dev.shardwright.capacity.InvalidInputException;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.HashSet;
+import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.convert.text.Documents;
+import dev.shardwright.convert.text.SyntaxException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.nio.file.Files;
-import java.util.TreeSet;
 import java.util.Set;
-import java.time.Duration;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.io.InputStream;
 
 /** The kustomizations in a directory. Only the real program knows what they give. */
 final class Kustomizations {
- private static final List<String> FILES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
- private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final List<String> FILES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
- private final Set<Path> folders = new TreeSet<>();
- private final Set<Path> used = new HashSet<>();
+    private final Set<Path> folders = new TreeSet<>();
+    private final Set<Path> used = new HashSet<>();
 
- Kustomizations(Path top, List<Path> files) {
-  files.stream().flatMap(file -> Stream.iterate(file.getParent(), folder -> folder != null && folder.startsWith(top), Path::getParent)).distinct()
-   .forEach(folder -> FILES.stream().map(folder::resolve).filter(Files::isRegularFile).forEach(this::read));
- }
+    Kustomizations(Path top, List<Path> files) {
+        files.stream()
+                .flatMap(file -> Stream.iterate(
+                        file.getParent(), folder -> folder != null && folder.startsWith(top), Path::getParent))
+                .distinct()
+                .forEach(folder -> FILES.stream()
+                        .map(folder::resolve)
+                        .filter(Files::isRegularFile)
+                        .forEach(this::read));
+    }
 
- private void read(Path file) {
-  folders.add(file.getParent());
-  try {
-   for (JsonNode document : Documents.parse(TextFile.read(file.toString(), 1).text()).list()) {
-    if (document.path("kind").asText().equals("Component")) { used.add(file.getParent()); }
-    document.propertyStream().filter(field -> field.getValue().isArray()).flatMap(field -> field.getValue().valueStream())
-     .map(entry -> entry.path("path").asText(entry.asText())).filter(name -> name.matches("[^\\p{Cc}:*?\"<>|]+"))
-     .map(name -> file.resolveSibling(name).normalize()).filter(path -> !path.equals(file.getParent())).forEach(used::add);
-   }
-  } catch (SyntaxException | InvalidInputException e) {
-   // Its build reports the mistake.
-  }
- }
+    private void read(Path file) {
+        folders.add(file.getParent());
+        try {
+            for (JsonNode document :
+                    Documents.parse(TextFile.read(file.toString(), 1).text()).list()) {
+                if (document.path("kind").asText().equals("Component")) {
+                    used.add(file.getParent());
+                }
+                document.propertyStream()
+                        .filter(field -> field.getValue().isArray())
+                        .flatMap(field -> field.getValue().valueStream())
+                        .map(entry -> entry.path("path").asText(entry.asText()))
+                        .filter(name -> name.matches("[^\\p{Cc}:*?\"<>|]+"))
+                        .map(name -> file.resolveSibling(name).normalize())
+                        .filter(path -> !path.equals(file.getParent()))
+                        .forEach(used::add);
+            }
+        } catch (SyntaxException | InvalidInputException e) {
+            // Its build reports the mistake.
+        }
+    }
 
- /** The folders that no other one includes. */
- List<Path> overlays() { return folders.stream().filter(folder -> !used.contains(folder)).toList(); }
+    /** The folders that no other one includes. */
+    List<Path> overlays() {
+        return folders.stream().filter(folder -> !used.contains(folder)).toList();
+    }
 
- boolean uses(Path file) { return used.contains(file) || isKustomization(file); }
+    boolean uses(Path file) {
+        return used.contains(file) || isKustomization(file);
+    }
 
- boolean surrounds(Path file) { return folders.stream().anyMatch(file::startsWith); }
+    boolean surrounds(Path file) {
+        return folders.stream().anyMatch(file::startsWith);
+    }
 
- private static boolean isKustomization(Path file) { return FILES.contains(file.getFileName().toString()); }
+    private static boolean isKustomization(Path file) {
+        return FILES.contains(file.getFileName().toString());
+    }
 
- /** What kustomize or kubectl prints; empty if neither succeeds. Their errors can quote Secrets, and are not shown. */
- static Optional<TextFile> build(Path folder, String name, String kubectl) {
-  return run(name, "kustomize", "build", folder.toString()).or(() -> run(name, kubectl, "kustomize", folder.toString()));
- }
+    /** What kustomize or kubectl prints; empty if neither succeeds. Their errors can quote Secrets, and are not shown. */
+    static Optional<TextFile> build(Path folder, String name, String kubectl) {
+        return run(name, "kustomize", "build", folder.toString())
+                .or(() -> run(name, kubectl, "kustomize", folder.toString()));
+    }
 
- private static Optional<TextFile> run(String name, String... command) {
-  try {
-   Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-   CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
-   try (InputStream output = process.getInputStream()) {
-    process.getOutputStream().close();
-    TextFile built = TextFile.read(name, output, ManifestFiles.MOST_MEGABYTES);
-    return process.onExit().join().exitValue() == 0 ? Optional.of(built) : Optional.empty();
-   }
-  } catch (IOException e) { return Optional.empty(); }
- }
+    private static Optional<TextFile> run(String name, String... command) {
+        try {
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                    .execute(process::destroyForcibly);
+            try (InputStream output = process.getInputStream()) {
+                process.getOutputStream().close();
+                TextFile built = TextFile.read(name, output, ManifestFiles.MOST_MEGABYTES);
+                return process.onExit().join().exitValue() == 0 ? Optional.of(built) : Optional.empty();
+            }
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 }

@@ -35,13 +35,17 @@ final class ManifestFiles {
 
     private final List<Parsed> files = new ArrayList<>();
     private final String command;
-    
+
     private long characters;
 
-        ManifestFiles(String command) { this.command = command; }
+    ManifestFiles(String command) {
+        this.command = command;
+    }
 
-/** The name - stands for the stream. */
-ManifestFiles(List<String> names, InputStream in) { this("convert"); for (String name : names) {
+    /** The name - stands for the stream. */
+    ManifestFiles(List<String> names, InputStream in) {
+        this("convert");
+        for (String name : names) {
             if (name.equals("-")) {
                 add(TextFile.read("standard input", in, MOST_MEGABYTES));
             } else if (new File(name).isDirectory()) {
@@ -108,18 +112,23 @@ ManifestFiles(List<String> names, InputStream in) { this("convert"); for (String
         }
     }
 
-    private void add(TextFile file) { count(file); parse(file); }
+    private void add(TextFile file) {
+        count(file);
+        parse(file);
+    }
 
-void count(TextFile file) {
+    void count(TextFile file) {
         characters += file.text().length();
         if (characters > (long) MOST_MEGABYTES * TextFile.MEGABYTE) {
             throw new InvalidInputException("with " + file.name() + ", the files are larger than " + MOST_MEGABYTES
                     + " MB: " + command + " them one by one");
         }
-        }
+    }
 
-List<JsonNode> parse(TextFile file) { try {
-            files.add(new Parsed(file, Documents.parse(file.text()))); return files.getLast().documents().list();
+    List<JsonNode> parse(TextFile file) {
+        try {
+            files.add(new Parsed(file, Documents.parse(file.text())));
+            return files.getLast().documents().list();
         } catch (SyntaxException e) {
             throw explained(file, e);
         }

@@ -1,15 +1,15 @@
 package dev.shardwright.command;
-import dev.shardwright.preview.ResourceReportBuilder;
-import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Preview;
 import dev.shardwright.preview.PreviewFailedException;
 import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.check.Previewer;
 import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.live.LiveCluster;
@@ -47,8 +47,9 @@ final class PreviewCommand implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int DISRUPTIVE = 3;
 
-    private static final String WITH_CLUSTER = "resources that were removed from the files or renamed. Only --against finds their deletion";
-private static final String WITHOUT_CLUSTER = "what only the cluster shows: its health and shards, Secrets that are"
+    private static final String WITH_CLUSTER =
+            "resources that were removed from the files or renamed. Only --against finds their deletion";
+    private static final String WITHOUT_CLUSTER = "what only the cluster shows: its health and shards, Secrets that are"
             + " not in the files, quotas, and whether Elasticsearch starts with the settings and the image";
 
     @Parameters(paramLabel = "FILE", description = "YAML or JSON, a directory, or - for standard input")
@@ -78,10 +79,13 @@ private static final String WITHOUT_CLUSTER = "what only the cluster shows: its 
             description = "for manifests without a namespace; default: that of the context")
     String namespace;
 
-    @Option(names = "--kubectl", paramLabel = "PROGRAM", description = "builds kustomizations if there is no kustomize; default: kubectl")
-String kubectl = "kubectl";
+    @Option(
+            names = "--kubectl",
+            paramLabel = "PROGRAM",
+            description = "builds kustomizations if there is no kustomize; default: kubectl")
+    String kubectl = "kubectl";
 
-@Mixin
+    @Mixin
     KubeconfigOptions kubeconfig = new KubeconfigOptions();
 
     @Mixin
@@ -98,8 +102,10 @@ String kubectl = "kubectl";
         checkOptions();
         // With an old directory, an empty one means that all its resources are deleted.
         PreviewInput input = new PreviewInput(names, terminal.in(), false, !against.isEmpty(), kubectl);
-Preview preview;
-try { preview = preview(input); } catch (PreviewFailedException e) {
+        Preview preview;
+        try {
+            preview = preview(input);
+        } catch (PreviewFailedException e) {
             return fail(e.getMessage() + ". To use no cluster, add --offline or --against OLD");
         }
         terminal.out().writeBytes(format.write(preview).getBytes(UTF_8));
@@ -137,32 +143,62 @@ try { preview = preview(input); } catch (PreviewFailedException e) {
     }
 
     private Preview preview(PreviewInput input) {
-Optional<PreviewInput> old = against.isEmpty() ? Optional.empty() : Optional.of(new PreviewInput(against, terminal.in(), true, true, kubectl));
-List<ResourceReport> reports = usesCluster() ? withCluster(input) : withFiles(input, old);
-List<String> skipped = UnreadInput.of(input, old);
-// A wrong path must not look like a change that is safe.
-if (reports.isEmpty() && !(usesCluster() && Manifest.allIn(input.files.documents(), "").stream().anyMatch(Manifest::isSecret))) {
-throw new InvalidInputException(input.skipped.isEmpty() ? "no resource of Shardwright is in " + String.join(", ", names).replaceAll("^-$", "standard input") : input.skipped.getFirst().why()); }
-return new Preview(usesCluster() || old.isPresent(), reports, List.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER), skipped); }
+        Optional<PreviewInput> old = against.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PreviewInput(against, terminal.in(), true, true, kubectl));
+        List<ResourceReport> reports = usesCluster() ? withCluster(input) : withFiles(input, old);
+        List<String> skipped = UnreadInput.of(input, old);
+        // A wrong path must not look like a change that is safe.
+        if (reports.isEmpty()
+                && !(usesCluster()
+                        && Manifest.allIn(input.files.documents(), "").stream().anyMatch(Manifest::isSecret))) {
+            throw new InvalidInputException(
+                    input.skipped.isEmpty()
+                            ? "no resource of Shardwright is in "
+                                    + String.join(", ", names).replaceAll("^-$", "standard input")
+                            : input.skipped.getFirst().why());
+        }
+        return new Preview(
+                usesCluster() || old.isPresent(),
+                reports,
+                List.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER),
+                skipped);
+    }
 
-private List<ResourceReport> withCluster(PreviewInput input) {
-try (Baseline cluster = LiveCluster.connect(Optional.ofNullable(kubeconfig.file), Optional.ofNullable(kubeconfig.context), Optional.ofNullable(namespace))) {
-return reports(input, Manifest.allIn(input.files.documents(), cluster.defaultNamespace()), cluster); } }
+    private List<ResourceReport> withCluster(PreviewInput input) {
+        try (Baseline cluster = LiveCluster.connect(
+                Optional.ofNullable(kubeconfig.file),
+                Optional.ofNullable(kubeconfig.context),
+                Optional.ofNullable(namespace))) {
+            return reports(input, Manifest.allIn(input.files.documents(), cluster.defaultNamespace()), cluster);
+        }
+    }
 
-private List<ResourceReport> withFiles(PreviewInput input, Optional<PreviewInput> old) {
-String assumed = Objects.requireNonNullElse(namespace, "");
-Environments environments = new Environments(List.of(input.sources, old.map(side -> side.sources).orElse(List.of())), assumed);
-List<ResourceReport> all = new ArrayList<>();
-for (List<String> environment : environments.all()) {
-OldFiles baseline = old.map(side -> OldFiles.of(environments.manifests(environment, side.sources), assumed, Instant.now())).orElseGet(() -> OldFiles.none(assumed, Instant.now()));
-reports(input, environments.manifests(environment, input.sources), baseline).forEach(report -> all.add(ResourceReportBuilder.builder(report).environment(String.join("/", environment)).build())); }
-return all; }
+    private List<ResourceReport> withFiles(PreviewInput input, Optional<PreviewInput> old) {
+        String assumed = Objects.requireNonNullElse(namespace, "");
+        Environments environments = new Environments(
+                List.of(input.sources, old.map(side -> side.sources).orElse(List.of())), assumed);
+        List<ResourceReport> all = new ArrayList<>();
+        for (List<String> environment : environments.all()) {
+            OldFiles baseline = old.map(side ->
+                            OldFiles.of(environments.manifests(environment, side.sources), assumed, Instant.now()))
+                    .orElseGet(() -> OldFiles.none(assumed, Instant.now()));
+            reports(input, environments.manifests(environment, input.sources), baseline)
+                    .forEach(report -> all.add(ResourceReportBuilder.builder(report)
+                            .environment(String.join("/", environment))
+                            .build()));
+        }
+        return all;
+    }
 
-private List<ResourceReport> reports(PreviewInput input, List<Manifest> manifests, Baseline baseline) {
-FindingPlaces places = new FindingPlaces(input.files, manifests);
-return Previewer.reports(manifests, baseline, !withoutChecklist).stream().map(places::addTo).toList(); }
+    private List<ResourceReport> reports(PreviewInput input, List<Manifest> manifests, Baseline baseline) {
+        FindingPlaces places = new FindingPlaces(input.files, manifests);
+        return Previewer.reports(manifests, baseline, !withoutChecklist).stream()
+                .map(places::addTo)
+                .toList();
+    }
 
-private int fail(String problem) {
+    private int fail(String problem) {
         terminal.err().println("preview: " + RootCommand.oneLine(problem));
         return FAILED;
     }

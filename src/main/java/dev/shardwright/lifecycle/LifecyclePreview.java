@@ -1,24 +1,40 @@
 package dev.shardwright.lifecycle;
-import dev.shardwright.connection.TargetCluster;
+
+import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
+import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.connection.TargetCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import dev.shardwright.api.lifecycle.KeptIndex;
-import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 
 /** What the command preview asks about an IndexLifecycle. */
 public final class LifecyclePreview {
- private LifecyclePreview() {}
+    private LifecyclePreview() {}
 
- /** The indices that are due for deletion, also those that still wait for a snapshot. It only reads. */
- public static List<String> expired(IndexLifecycleSpec spec, TargetCluster cluster, Instant now) {
-  ParsedSpec parsed = ParsedSpec.of(spec);
-  if (!parsed.problems().isEmpty()) { return List.of(); }
-  LifecyclePlan plan = LifecyclePlan.of(spec, parsed, IndexFacts.read(cluster, spec, new RolloverTimes()), () -> new SnapshotLookup.Missing(""), Map.of(), now);
-  return Stream.concat(
-   plan.steps().stream().filter(step -> step.action() == Step.Action.Delete && !step.at().isAfter(now)).map(step -> step.index().name()),
-   plan.kept().stream().filter(kept -> kept.reason().equals(LifecycleReason.NotInSnapshot.name())).map(KeptIndex::index)).sorted().toList();
- }
+    /** The indices that are due for deletion, also those that still wait for a snapshot. It only reads. */
+    public static List<String> expired(IndexLifecycleSpec spec, TargetCluster cluster, Instant now) {
+        ParsedSpec parsed = ParsedSpec.of(spec);
+        if (!parsed.problems().isEmpty()) {
+            return List.of();
+        }
+        LifecyclePlan plan = LifecyclePlan.of(
+                spec,
+                parsed,
+                IndexFacts.read(cluster, spec, new RolloverTimes()),
+                () -> new SnapshotLookup.Missing(""),
+                Map.of(),
+                now);
+        return Stream.concat(
+                        plan.steps().stream()
+                                .filter(step -> step.action() == Step.Action.Delete
+                                        && !step.at().isAfter(now))
+                                .map(step -> step.index().name()),
+                        plan.kept().stream()
+                                .filter(kept -> kept.reason().equals(LifecycleReason.NotInSnapshot.name()))
+                                .map(KeptIndex::index))
+                .sorted()
+                .toList();
+    }
 }

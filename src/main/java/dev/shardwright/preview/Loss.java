@@ -1,6 +1,7 @@
 package dev.shardwright.preview;
-import java.util.List;
+
 import dev.shardwright.kubernetes.ShortList;
+import java.util.List;
 
 /**
  * Something that a change deletes, overwrites or ends, now or later.
@@ -8,9 +9,19 @@ import dev.shardwright.kubernetes.ShortList;
  * @param names those that it concerns now; empty if there are none, or if they are not known
  */
 public record Loss(Of of, String message, List<String> names) {
- public enum Of { indices, snapshots, volumes, access, definitions }
+    public enum Of {
+        indices,
+        snapshots,
+        volumes,
+        access,
+        definitions
+    }
 
- public Loss(Of of, String message) { this(of, message, List.of()); }
+    public Loss(Of of, String message) {
+        this(of, message, List.of());
+    }
 
- public String text() { return names.isEmpty() ? message : message + ": " + ShortList.of(names, 20); }
+    public String text() {
+        return names.isEmpty() ? message : message + ": " + ShortList.of(names, 20);
+    }
 }

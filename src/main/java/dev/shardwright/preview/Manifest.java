@@ -1,7 +1,4 @@
 package dev.shardwright.preview;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +7,11 @@ import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.Spelling;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * One object in the user's files, of any kind.
@@ -74,17 +74,24 @@ public record Manifest(ResourceId id, ObjectNode json) {
         return copy;
     }
 
-/** The name of the Secret that it is, or creates. */
-public Optional<String> secretName() { return switch (id.kind()) {
-case "Secret", "SealedSecret" -> Optional.of(id.name());
-case "ExternalSecret" -> Optional.of(json.at("/spec/target/name").asText(id.name()));
-case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
-default -> Optional.empty(); }; }
+    /** The name of the Secret that it is, or creates. */
+    public Optional<String> secretName() {
+        return switch (id.kind()) {
+            case "Secret", "SealedSecret" -> Optional.of(id.name());
+            case "ExternalSecret" -> Optional.of(json.at("/spec/target/name").asText(id.name()));
+            case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
+            default -> Optional.empty();
+        };
+    }
 
-/** The objects of other products that are on only one of two sides in this form. */
-public static List<Manifest> changedOthers(List<Manifest> before, List<Manifest> after) {
-Map<Manifest, Integer> balance = new LinkedHashMap<>();
-before.forEach(manifest -> balance.merge(manifest, -1, Integer::sum));
-after.forEach(manifest -> balance.merge(manifest, 1, Integer::sum));
-return balance.entrySet().stream().filter(entry -> entry.getValue() != 0 && !entry.getKey().isOurs()).map(Map.Entry::getKey).toList(); }
+    /** The objects of other products that are on only one of two sides in this form. */
+    public static List<Manifest> changedOthers(List<Manifest> before, List<Manifest> after) {
+        Map<Manifest, Integer> balance = new LinkedHashMap<>();
+        before.forEach(manifest -> balance.merge(manifest, -1, Integer::sum));
+        after.forEach(manifest -> balance.merge(manifest, 1, Integer::sum));
+        return balance.entrySet().stream()
+                .filter(entry -> entry.getValue() != 0 && !entry.getKey().isOurs())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 }

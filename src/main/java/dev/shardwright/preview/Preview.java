@@ -1,9 +1,8 @@
 package dev.shardwright.preview;
-import java.util.stream.Stream;
 
 import dev.shardwright.preview.ResourceReport.Change;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What applying the files does.
@@ -18,8 +17,8 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
     public enum Result {
         Invalid,
         /** Something is lost, or pods stop. */
-Disruptive,
-/** That is not known. */
+        Disruptive,
+        /** That is not known. */
         Unknown,
         NoRestart,
         /** Nothing was compared. */
@@ -27,22 +26,22 @@ Disruptive,
     }
 
     public Result result() {
-        return Stream.concat(reports.stream().map(this::of), skipped.stream().map(any -> Result.Unknown)).min(Result::compareTo).orElse(compared ? Result.NoRestart : Result.Valid);
+        return Stream.concat(reports.stream().map(this::of), skipped.stream().map(any -> Result.Unknown))
+                .min(Result::compareTo)
+                .orElse(compared ? Result.NoRestart : Result.Valid);
     }
 
     public Result of(ResourceReport report) {
         if (!report.problems().isEmpty()) {
             return Result.Invalid;
         }
-        if (!report.losses().isEmpty() || report.pools().stream().anyMatch(pool -> pool.action().disrupts())) {
+        if (!report.losses().isEmpty()
+                || report.pools().stream().anyMatch(pool -> pool.action().disrupts())) {
             return Result.Disruptive;
         }
         if (!compared) {
             return Result.Valid;
         }
-        return report.change() == Change.UNKNOWN
-                        
-                ? Result.Unknown
-                : Result.NoRestart;
+        return report.change() == Change.UNKNOWN ? Result.Unknown : Result.NoRestart;
     }
 }

@@ -1,9 +1,8 @@
 package dev.shardwright.preview;
-import dev.shardwright.preview.ResourceReportBuilder;
-import java.util.stream.Stream;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What applying the files does to one resource. A list that is not given is empty.
@@ -27,12 +26,15 @@ public record ResourceReport(
         List<PreviewFinding> warnings,
         List<String> blocked,
         List<String> notes,
-        List<String> unchecked, List<Loss> losses, List<String> fields, String environment) {
+        List<String> unchecked,
+        List<Loss> losses,
+        List<String> fields,
+        String environment) {
 
-public ResourceReport {
-losses = losses == null ? List.of() : List.copyOf(losses);
-fields = fields == null ? List.of() : List.copyOf(fields);
-environment = environment == null ? "" : environment;
+    public ResourceReport {
+        losses = losses == null ? List.of() : List.copyOf(losses);
+        fields = fields == null ? List.of() : List.copyOf(fields);
+        environment = environment == null ? "" : environment;
         change = change == null ? Change.UNKNOWN : change;
         pools = pools == null ? List.of() : List.copyOf(pools);
         problems = problems == null ? List.of() : List.copyOf(problems);
@@ -55,8 +57,17 @@ environment = environment == null ? "" : environment;
         return ResourceReportBuilder.builder().id(id).change(change);
     }
 
-public ResourceReport losing(List<Loss> more) { return ResourceReportBuilder.builder(this).losses(Stream.concat(losses.stream(), more.stream()).toList()).build(); }
+    public ResourceReport losing(List<Loss> more) {
+        return ResourceReportBuilder.builder(this)
+                .losses(Stream.concat(losses.stream(), more.stream()).toList())
+                .build();
+    }
 
-/** A copy that names something that was not found out, and that can matter. */
-public ResourceReport unknown(String what) { return ResourceReportBuilder.builder(this).change(Change.UNKNOWN).unchecked(Stream.concat(unchecked.stream(), Stream.of(what)).toList()).build(); }
+    /** A copy that names something that was not found out, and that can matter. */
+    public ResourceReport unknown(String what) {
+        return ResourceReportBuilder.builder(this)
+                .change(Change.UNKNOWN)
+                .unchecked(Stream.concat(unchecked.stream(), Stream.of(what)).toList())
+                .build();
+    }
 }

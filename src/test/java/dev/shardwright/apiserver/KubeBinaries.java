@@ -22,7 +22,7 @@ public final class KubeBinaries {
 
     private KubeBinaries() {}
 
-public     static Path folder() {
+    public static Path folder() {
         String named = System.getProperty(PROPERTY, System.getenv().getOrDefault("SHARDWRIGHT_KUBE_BIN", ""));
         Path place = named.isEmpty() ? cache() : Path.of(named);
         return (named.isEmpty() ? newestIn(place) : Optional.of(place).filter(KubeBinaries::isComplete))

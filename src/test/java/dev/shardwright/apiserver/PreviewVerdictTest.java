@@ -166,8 +166,8 @@ class PreviewVerdictTest {
 
         // Whatever the API server accepts also has a preview.
         OldFiles old = OldFiles.of(List.of(Manifest.of(before, namespace)), namespace, Instant.now());
-        Preview preview =
-                new Preview(true, Previewer.reports(List.of(Manifest.of(after, namespace)), old, true), List.of(), List.of());
+        Preview preview = new Preview(
+                true, Previewer.reports(List.of(Manifest.of(after, namespace)), old, true), List.of(), List.of());
         assertThat(Format.json.write(preview))
                 .contains(after.at("/metadata/name").asText());
     }

@@ -7,9 +7,9 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ClusterChanges;
 import dev.shardwright.preview.live.Findings;
-import dev.shardwright.preview.explain.Forecast;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -64,7 +64,8 @@ class ComparedFilesTest {
                         HEAP.replace("[data]", "[data_content]"),
                         DISRUPTIVE,
                         "5 of 8 nodes restart"),
-                arguments("", CLUSTER, DISRUPTIVE, "the old side is empty"), arguments(secret("s", "a: b"), CLUSTER, QUIET, "search: new, 8 nodes are added"),
+                arguments("", CLUSTER, DISRUPTIVE, "the old side is empty"),
+                arguments(secret("s", "a: b"), CLUSTER, QUIET, "search: new, 8 nodes are added"),
                 arguments(CLUSTER, "", DISRUPTIVE, "search: deleted, 8 of 8 nodes are removed"),
                 arguments(cluster("volumeRetention: Delete"), "", DISRUPTIVE, "all data is deleted with the cluster"),
                 arguments(CLUSTER, SECURE, DISRUPTIVE, "spec.secureSettings: changed"),
@@ -76,11 +77,14 @@ class ComparedFilesTest {
                         "the content of a Secret has changed"),
                 arguments(
                         SECURE + secret("s", "s3.client.a.secret_key: one"),
-                        SECURE + secret("s", "s3.client.a.secret_key: two"), DISRUPTIVE, "8 of 8 nodes restart"),
+                        SECURE + secret("s", "s3.client.a.secret_key: two"),
+                        DISRUPTIVE,
+                        "8 of 8 nodes restart"),
                 arguments(CLUSTER, CLUSTER + KEYS, DISRUPTIVE, "SnapshotRepository a: the keystore of the nodes"),
                 arguments(
                         CLUSTER + KEYS,
-                        CLUSTER + KEYS + repository("b", "type: Static, secretName: more"), DISRUPTIVE,
+                        CLUSTER + KEYS + repository("b", "type: Static, secretName: more"),
+                        DISRUPTIVE,
                         "SnapshotRepository b: new"),
                 arguments(
                         CLUSTER,

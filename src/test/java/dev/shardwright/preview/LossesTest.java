@@ -1,33 +1,42 @@
 package dev.shardwright.preview;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import dev.shardwright.command.CommandRun;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.shardwright.preview.schema.FieldEffect;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import dev.shardwright.preview.schema.Kinds;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
-import java.util.stream.Stream;
 
 import static dev.shardwright.preview.PreviewFiles.CLUSTER;
 import static dev.shardwright.preview.PreviewFiles.cluster;
 import static dev.shardwright.preview.PreviewFiles.compare;
 import static dev.shardwright.preview.PreviewFiles.resource;
-import static dev.shardwright.preview.PreviewFiles.secret;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.command.CommandRun;
+import dev.shardwright.preview.schema.FieldEffect;
+import dev.shardwright.preview.schema.Kinds;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits that delete or overwrite something, and their harmless opposites. */
 class LossesTest {
- private static final String OF_CLUSTER = "clusterRef: {name: search}, ";
- private static final Map<String, String> REQUIRED = Map.of("SnapshotSchedule", "template: {spec: {repositoryRef: {name: b}}}, ", "Snapshot", "repositoryRef: {name: b}, ", "Restore", "snapshotRef: {name: a}, ", "IndexLifecycle", OF_CLUSTER + "indices: [a-*], allowDeletionWithoutSnapshot: true, ");
+    private static final String OF_CLUSTER = "clusterRef: {name: search}, ";
+    private static final Map<String, String> REQUIRED = Map.of(
+            "SnapshotSchedule",
+            "template: {spec: {repositoryRef: {name: b}}}, ",
+            "Snapshot",
+            "repositoryRef: {name: b}, ",
+            "Restore",
+            "snapshotRef: {name: a}, ",
+            "IndexLifecycle",
+            OF_CLUSTER + "indices: [a-*], allowDeletionWithoutSnapshot: true, ");
 
- @TempDir Path folder;
+    @TempDir
+    Path folder;
 
- @ParameterizedTest
- @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             SnapshotSchedule | schedule: 0 2 * * *, retention: {maxCount: 50} | schedule: 0 2 * * *, retention: {maxCount: 1} | snapshots
             SnapshotSchedule | schedule: 0 2 * * *, retention: {maxAge: 365d} | schedule: 0 2 * * *, retention: {maxAge: 3d}  | snapshots
             SnapshotSchedule | schedule: 0 2 * * *, retention: {maxCount: 7}  | schedule: 0 * * * *, retention: {maxCount: 7} | snapshots
@@ -51,51 +60,79 @@ class LossesTest {
             ClusterContent   | roles: {a: {}} | lifecyclePolicies: {p: {phases: {delete: {min_age: 1d, actions: {delete: {}}}}}} | indices
             SnapshotRepository | s3: {bucket: one}                    | s3: {bucket: one}, succeeds: pP7xDPcNQlC0GQSdwuquPA | snapshots
             """)
- void lossIsInTheHeadline(String kind, String before, String after, String lost) {
-  CommandRun run = compare(folder, files(kind, before), files(kind, after));
-  assertThat(run.output()).as(run.errors()).contains(lost == null ? "Nothing restarts" : "Deletes or overwrites " + lost);
-  assertThat(run.exitCode()).isEqualTo(lost == null ? 0 : 3);
- }
+    void lossIsInTheHeadline(String kind, String before, String after, String lost) {
+        CommandRun run = compare(folder, files(kind, before), files(kind, after));
+        assertThat(run.output())
+                .as(run.errors())
+                .contains(lost == null ? "Nothing restarts" : "Deletes or overwrites " + lost);
+        assertThat(run.exitCode()).isEqualTo(lost == null ? 0 : 3);
+    }
 
- @Test void changedFieldsAreShown() {
-  assertThat(compare(folder, CLUSTER, cluster("volumeRetention: Delete")).output()).contains("search: loses volumes", "spec.volumeRetention: Retain -> Delete");
- }
+    @Test
+    void changedFieldsAreShown() {
+        assertThat(compare(folder, CLUSTER, cluster("volumeRetention: Delete")).output())
+                .contains("search: loses volumes", "spec.volumeRetention: Retain -> Delete");
+    }
 
- @ParameterizedTest
- @ValueSource(strings = {
-  "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a.b: 'ENC[hidden]'}, sops: {}}",
-  "{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: search}, stringData: {a.b: hidden}}",
-  "{apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: s}, spec: {encryptedData: {a.b: hidden}}}",
-  "{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: e}, spec: {target: {name: s}, key: hidden}}",
-  "{apiVersion: secrets.hashicorp.com/v1beta1, kind: VaultStaticSecret, metadata: {name: v}, spec: {destination: {name: s}, path: hidden}}"})
- void aChangedSecretThatCannotBeComparedIsUnknown(String source) {
-  String files = cluster("secureSettings: [{secretName: s}]") + "---\n" + source;
-  CommandRun run = compare(folder, files, files.replace("hidden", "hidden2"));
-  assertThat(run.output()).contains("search: nodes may restart", "Secret").doesNotContain("hidden");
-  assertThat(run.exitCode()).isEqualTo(3);
-  assertThat(compare(folder, files, files).exitCode()).isZero();
- }
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a.b: 'ENC[hidden]'}, sops: {}}",
+                "{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: search}, stringData: {a.b: hidden}}",
+                "{apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: s}, spec: {encryptedData: {a.b: hidden}}}",
+                "{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: e}, spec: {target: {name: s}, key: hidden}}",
+                "{apiVersion: secrets.hashicorp.com/v1beta1, kind: VaultStaticSecret, metadata: {name: v}, spec: {destination: {name: s}, path: hidden}}"
+            })
+    void aChangedSecretThatCannotBeComparedIsUnknown(String source) {
+        String files = cluster("secureSettings: [{secretName: s}]") + "---\n" + source;
+        CommandRun run = compare(folder, files, files.replace("hidden", "hidden2"));
+        assertThat(run.output()).contains("search: nodes may restart", "Secret").doesNotContain("hidden");
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(compare(folder, files, files).exitCode()).isZero();
+    }
 
- @ParameterizedTest
- @ValueSource(strings = {"typo: 1", "hibernate: ${SLEEPS}"})
- void aDeletedClusterIsALossAlsoIfItsManifestWasNotValid(String field) {
-  assertThat(compare(folder, cluster("volumeRetention: Delete", field), "").output()).contains("Deletes or overwrites volumes");
- }
+    @ParameterizedTest
+    @ValueSource(strings = {"typo: 1", "hibernate: ${SLEEPS}"})
+    void aDeletedClusterIsALossAlsoIfItsManifestWasNotValid(String field) {
+        assertThat(compare(folder, cluster("volumeRetention: Delete", field), "")
+                        .output())
+                .contains("Deletes or overwrites volumes");
+    }
 
- @Test void aDeletedNamespaceTakesTheVolumes() {
-  assertThat(compare(folder, CLUSTER + "---\n{apiVersion: v1, kind: Namespace, metadata: {name: logs}}", CLUSTER, "-n", "logs").output()).contains("Deletes or overwrites volumes");
- }
+    @Test
+    void aDeletedNamespaceTakesTheVolumes() {
+        assertThat(compare(
+                                folder,
+                                CLUSTER + "---\n{apiVersion: v1, kind: Namespace, metadata: {name: logs}}",
+                                CLUSTER,
+                                "-n",
+                                "logs")
+                        .output())
+                .contains("Deletes or overwrites volumes");
+    }
 
- @Test void eachFieldOfEachKindHasAClass() {
-  for (String kind : Kinds.names()) {
-   assertThat(fields("", Kinds.schema(Kinds.type(kind).orElseThrow()).at("/properties/spec"))).as("fields of %s, in field-effects.yaml", kind).isNotEmpty().allMatch(field -> FieldEffect.of(kind, field).isPresent());
-  }
- }
+    @Test
+    void eachFieldOfEachKindHasAClass() {
+        for (String kind : Kinds.names()) {
+            assertThat(fields("", Kinds.schema(Kinds.type(kind).orElseThrow()).at("/properties/spec")))
+                    .as("fields of %s, in field-effects.yaml", kind)
+                    .isNotEmpty()
+                    .allMatch(field -> FieldEffect.of(kind, field).isPresent());
+        }
+    }
 
- private static Stream<String> fields(String path, JsonNode schema) {
-  if (schema.has("x-kubernetes-list-map-keys")) { return fields(path, schema.get("items")); }
-  return schema.has("properties") && !schema.has("x-kubernetes-preserve-unknown-fields") ? schema.get("properties").propertyStream().flatMap(field -> fields(path + "." + field.getKey(), field.getValue())) : Stream.of(path.substring(1));
- }
+    private static Stream<String> fields(String path, JsonNode schema) {
+        if (schema.has("x-kubernetes-list-map-keys")) {
+            return fields(path, schema.get("items"));
+        }
+        return schema.has("properties") && !schema.has("x-kubernetes-preserve-unknown-fields")
+                ? schema.get("properties")
+                        .propertyStream()
+                        .flatMap(field -> fields(path + "." + field.getKey(), field.getValue()))
+                : Stream.of(path.substring(1));
+    }
 
- private static String files(String kind, String spec) { return CLUSTER + (spec == null ? "" : resource(kind, "x", REQUIRED.getOrDefault(kind, OF_CLUSTER) + spec)); }
+    private static String files(String kind, String spec) {
+        return CLUSTER + (spec == null ? "" : resource(kind, "x", REQUIRED.getOrDefault(kind, OF_CLUSTER) + spec));
+    }
 }

@@ -87,7 +87,8 @@ class PreviewOutputTest {
                  "change": "changed", "nodes": 8,
                  "pools": [{"pool": "data", "action": "remove", "nodes": ["search-data-4"],
                             "causes": ["spec.nodePools[data].replicas: 5 -> 4"]}],
-                 "problems": [], "warnings": [], "blocked": [], "notes": [], "unchecked": []}"""));
+                 "problems": [], "warnings": [], "blocked": [], "notes": [], "unchecked": [],
+                 "environment": "", "fields": [], "losses": []}"""));
     }
 
     @Test

@@ -1,6 +1,4 @@
 package dev.shardwright.e2e.preview;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.preview.Loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +14,9 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.json.ClientJson;
+import dev.shardwright.preview.Loss;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.live.LiveCluster;
@@ -86,7 +86,8 @@ class PreviewComesTrueTest {
         cluster = namespace.apply(ONE).awaitGreen();
 
         assertThat(preview("editor", ONE).pools()).isEmpty();
-        deletionOfAnIndex();applyAsPreviewed(TWO, preview("editor", TWO), "ADD single-extra-0");
+        deletionOfAnIndex();
+        applyAsPreviewed(TWO, preview("editor", TWO), "ADD single-extra-0");
         restartOfTheOnlyCopy();
         removal();
 
@@ -118,19 +119,24 @@ class PreviewComesTrueTest {
     }
 
     private void deletionOfAnIndex() {
-for (String index : List.of("app-2020.01.01", "app-2999.01.01")) { cluster.elastic().send("PUT", "/" + index, "{\"settings\": {\"number_of_replicas\": 0}}"); }
-String lifecycle = """
+        for (String index : List.of("app-2020.01.01", "app-2999.01.01")) {
+            cluster.elastic().send("PUT", "/" + index, "{\"settings\": {\"number_of_replicas\": 0}}");
+        }
+        String lifecycle = """
                 apiVersion: shardwright.dev/v1alpha1
                 kind: IndexLifecycle
                 metadata: {name: app}
                 spec: {clusterRef: {name: single}, indices: [app-*], rules: {deleteAfter: 9d}, allowDeletionWithoutSnapshot: true}
                 """;
-assertThat(preview("editor", lifecycle).losses()).flatMap(Loss::names).containsExactly("app-2020.01.01");
-namespace.apply(lifecycle);
-Waiting.until("the deletion", Cluster.FORMATION, cluster::progress, () -> !cluster.elastic().get("/app-*").has("app-2020.01.01"));
-assertThat(cluster.elastic().get("/app-*")).hasSize(1); }
+        assertThat(preview("editor", lifecycle).losses()).flatMap(Loss::names).containsExactly("app-2020.01.01");
+        namespace.apply(lifecycle);
+        Waiting.until("the deletion", Cluster.FORMATION, cluster::progress, () -> !cluster.elastic()
+                .get("/app-*")
+                .has("app-2020.01.01"));
+        assertThat(cluster.elastic().get("/app-*")).hasSize(1);
+    }
 
-private void removal() {
+    private void removal() {
         assertThat(preview("editor", ONE).blocked())
                 .singleElement()
                 .asString()
@@ -182,9 +188,11 @@ private void removal() {
         cluster.elastic().send("PUT", "/logs/_settings", settings);
     }
 
-    private ResourceReport preview(String user, ClusterManifest manifest) { return preview(user, manifest.yaml()); }
+    private ResourceReport preview(String user, ClusterManifest manifest) {
+        return preview(user, manifest.yaml());
+    }
 
-private ResourceReport preview(String user, String yaml) {
+    private ResourceReport preview(String user, String yaml) {
         Config admin = namespace.client().getConfiguration();
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(admin.getMasterUrl())

@@ -111,7 +111,11 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
                         .asInt())
                 .isEqualTo(orders);
         assertThat(cluster().elastic().count("events")).isPositive();
-        assertThat(cluster().elastic().get("/_cluster/settings").path("transient").toString())
+        assertThat(cluster()
+                        .elastic()
+                        .get("/_cluster/settings")
+                        .path("transient")
+                        .toString())
                 .doesNotContain("max_bytes_per_sec", "poll_interval");
     }
 

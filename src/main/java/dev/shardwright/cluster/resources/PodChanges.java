@@ -162,13 +162,19 @@ public final class PodChanges {
     }
 
     private static void value(String path, String name, JsonNode old, JsonNode now, List<ChangedField> into) {
-// A number is read as int or as long, which are not equal as nodes.
-if (!old.toString().equals(now.toString())) { into.add(described(path, name, old, now)); } }
+        // A number is read as int or as long, which are not equal as nodes.
+        if (!old.toString().equals(now.toString())) {
+            into.add(described(path, name, old, now));
+        }
+    }
 
-/** A change with its values, unless they or the name suggest a secret. */
-public static ChangedField described(String path, String name, JsonNode old, JsonNode now) {
-boolean shown = ShownValue.isSafe(name, old) && ShownValue.isSafe(name, now) && !text(old).equals(text(now));
-return shown ? new ChangedField(path(path), text(old), text(now)) : hidden(path); }
+    /** A change with its values, unless they or the name suggest a secret. */
+    public static ChangedField described(String path, String name, JsonNode old, JsonNode now) {
+        boolean shown = ShownValue.isSafe(name, old)
+                && ShownValue.isSafe(name, now)
+                && !text(old).equals(text(now));
+        return shown ? new ChangedField(path(path), text(old), text(now)) : hidden(path);
+    }
 
     private static String text(JsonNode value) {
         if (value.isMissingNode()) {

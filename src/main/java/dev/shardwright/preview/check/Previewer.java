@@ -1,10 +1,9 @@
 package dev.shardwright.preview.check;
-import dev.shardwright.preview.Placeholders;
-import dev.shardwright.preview.schema.Violation;
 
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
@@ -14,6 +13,7 @@ import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.schema.CrdCheck;
 import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.Spelling;
+import dev.shardwright.preview.schema.Violation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -89,9 +89,14 @@ public final class Previewer {
                             .map(PreviewFinding::of)
                             .toList();
             boolean lacksValues = !Placeholders.needed(manifest).isEmpty();
-if (lacksValues) { problems = problems.stream().filter(problem -> !problem.reason().equals(Violation.Type.InvalidField.name())).toList(); }
-else if (problems.isEmpty()) { problems = unreadable(manifest); }
-if (lacksValues || !problems.isEmpty()) {
+            if (lacksValues) {
+                problems = problems.stream()
+                        .filter(problem -> !problem.reason().equals(Violation.Type.InvalidField.name()))
+                        .toList();
+            } else if (problems.isEmpty()) {
+                problems = unreadable(manifest);
+            }
+            if (lacksValues || !problems.isEmpty()) {
                 refused.add(manifest.id());
             }
             reports.put(

@@ -1,36 +1,41 @@
 package dev.shardwright.preview.explain;
-import dev.shardwright.preview.PoolChange.Action;
-import dev.shardwright.kubernetes.Quantities;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
-import java.util.List;
-import java.util.Optional;
-import dev.shardwright.cluster.resources.ChangedField;
-import dev.shardwright.cluster.resources.PodInputs;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import dev.shardwright.cluster.plan.outlook.Outlook;
-import java.util.Map;
-import dev.shardwright.cluster.observation.Observation;
-import java.util.Set;
-import java.util.EnumMap;
-import dev.shardwright.api.NodePool;
-import dev.shardwright.cluster.resources.PodChanges;
-import dev.shardwright.preview.PoolChange;
-import java.util.LinkedHashSet;
+
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.NodePool;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.outlook.Outlook;
+import dev.shardwright.cluster.resources.ChangedField;
+import dev.shardwright.cluster.resources.PodChanges;
+import dev.shardwright.cluster.resources.PodInputs;
+import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.preview.PoolChange;
+import dev.shardwright.preview.PoolChange.Action;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says what a plan does to the nodes of each pool, and why: for files and for a live cluster.
  *
  * @param before the plan for the current spec; empty if there is none, or if it is not known
  */
-public record PoolChanges(Optional<Forecast> before, Forecast after, Map<String, Outlook.Drain> drains, Causes ofField) {
-private static final String PENDING = "pending before this change";
+public record PoolChanges(
+        Optional<Forecast> before, Forecast after, Map<String, Outlook.Drain> drains, Causes ofField) {
+    private static final String PENDING = "pending before this change";
 
-/** Explains a changed field of the effective spec. */
-public interface Causes { List<String> of(String pool, ChangedField field); }
+    /** Explains a changed field of the effective spec. */
+    public interface Causes {
+        List<String> of(String pool, ChangedField field);
+    }
 
-public List<PoolChange> list() { List<PoolChange> changes = new ArrayList<>();
+    public List<PoolChange> list() {
+        List<PoolChange> changes = new ArrayList<>();
         Map<String, Map<Action, List<NodePlan>>> pools = new LinkedHashMap<>();
         for (NodePlan node : after.plan().nodes()) {
             action(node).ifPresent(action -> pools.computeIfAbsent(node.pool(), pool -> new EnumMap<>(Action.class))
@@ -39,7 +44,8 @@ public List<PoolChange> list() { List<PoolChange> changes = new ArrayList<>();
         }
         pools.forEach((pool, actions) -> actions.forEach((action, nodes) -> changes.add(new PoolChange(
                 pool, action, nodes.stream().map(NodePlan::node).toList(), causes(pool, action, nodes)))));
-return changes; }
+        return changes;
+    }
 
     private Optional<Action> action(NodePlan node) {
         if (after.cluster().getSpec().hibernate()) {
@@ -81,8 +87,9 @@ return changes; }
         }
         List<ChangedField> edited =
                 PodChanges.between(old.get(), after.inputs(node.pool()).orElseThrow());
-        List<String> causes =
-                new ArrayList<>(edited.stream().flatMap(field -> ofField.of(node.pool(), field).stream()).toList());
+        List<String> causes = new ArrayList<>(edited.stream()
+                .flatMap(field -> ofField.of(node.pool(), field).stream())
+                .toList());
         String runs = Observation.revisionOf(node.view().pod().orElseThrow());
         if (!runs.equals(old.get().revision())) {
             differences(before.get().node(node.node()).orElse(node))
@@ -116,8 +123,10 @@ return changes; }
         if (old.isEmpty() || wanted.isEmpty()) {
             return Optional.of(field + (old.isEmpty() ? ": added" : ": removed"));
         }
-        boolean scalesItself = after.cluster().getSpec().pool(pool).orElseThrow().scalesItself();
-return Optional.of(field + (scalesItself ? ".autoscaling: " : ".replicas: ") + old.get() + " -> " + wanted.get());
+        boolean scalesItself =
+                after.cluster().getSpec().pool(pool).orElseThrow().scalesItself();
+        return Optional.of(
+                field + (scalesItself ? ".autoscaling: " : ".replicas: ") + old.get() + " -> " + wanted.get());
     }
 
     private static String text(Outlook.Drain drain) {
@@ -127,5 +136,4 @@ return Optional.of(field + (scalesItself ? ".autoscaling: " : ".replicas: ") + o
                         ? "; the others will be " + drain.percentFull().getAsLong() + " % full"
                         : "");
     }
-
 }

@@ -1,30 +1,20 @@
 package dev.shardwright.preview.files;
-import dev.shardwright.preview.explain.PoolChanges;
-import dev.shardwright.preview.explain.RestartCauses;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.cluster.resources.ChangedField;
-import dev.shardwright.cluster.resources.PodChanges;
-import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.PoolChange.Action;
+import dev.shardwright.preview.explain.PoolChanges;
+import dev.shardwright.preview.explain.RestartCauses;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Explains the plan for a cluster that ran with an earlier manifest. */
 record ClusterChange(FilePlan before, FilePlan after) {
-    
 
     /** The changes of the pools if one action applies to all nodes of a cluster. */
     static List<PoolChange> all(ElasticCluster cluster, Action action, List<String> causes) {
@@ -34,9 +24,16 @@ record ClusterChange(FilePlan before, FilePlan after) {
                 .toList();
     }
 
-    List<PoolChange> pools() { return new PoolChanges(Optional.of(before.forecast()), after.forecast(), Map.of(), new RestartCauses(before.sources(), after.sources())).list(); }
+    List<PoolChange> pools() {
+        return new PoolChanges(
+                        Optional.of(before.forecast()),
+                        after.forecast(),
+                        Map.of(),
+                        new RestartCauses(before.sources(), after.sources()))
+                .list();
+    }
 
-List<String> notes() {
+    List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!spec(before).version().equals(spec(after).version())) {
             notes.add("Elasticsearch is upgraded from " + spec(before).version() + " to "
@@ -66,7 +63,10 @@ List<String> notes() {
                                 + before.pool(pool.name()).get().replicas() + " nodes");
             }
         }
-        if (!before.keystore().generation().equals(after.keystore().generation())) { unchecked.add("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD). By default it does not, and the nodes restart"); }
+        if (!before.keystore().generation().equals(after.keystore().generation())) {
+            unchecked.add(
+                    "whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD). By default it does not, and the nodes restart");
+        }
         return unchecked;
     }
 

@@ -1,6 +1,4 @@
 package dev.shardwright.preview.files;
-import dev.shardwright.preview.explain.RestartCauses;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -11,12 +9,12 @@ import dev.shardwright.cluster.NodeIdentities;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
-import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.security.SuppliedSecrets;
 import dev.shardwright.cluster.security.SuppliedSecrets.Keystore;
+import dev.shardwright.preview.explain.Forecast;
+import dev.shardwright.preview.explain.RestartCauses;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +79,8 @@ record FilePlan(
                 source,
                 effective,
                 draft.identities(),
-                keystore, new Forecast(effective, seen, plan, now),
+                keystore,
+                new Forecast(effective, seen, plan, now),
                 problems,
                 VolumeSizes.shrunk(effective, seen, plan.nodes()));
     }
@@ -100,5 +99,7 @@ record FilePlan(
         return effective.getSpec().pool(name);
     }
 
-    RestartCauses.Sources sources() { return new RestartCauses.Sources(asked().getSpec(), source.repositories(), identities); }
+    RestartCauses.Sources sources() {
+        return new RestartCauses.Sources(asked().getSpec(), source.repositories(), identities);
+    }
 }

@@ -1,6 +1,4 @@
 package dev.shardwright.preview.files;
-import dev.shardwright.preview.loss.LossRule;
-import dev.shardwright.preview.schema.Kinds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -21,7 +19,9 @@ import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.kibana.KibanaChange;
 import dev.shardwright.preview.kibana.KibanaState;
+import dev.shardwright.preview.loss.LossRule;
 import dev.shardwright.preview.schema.CrdCheck;
+import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.PodFields;
 import dev.shardwright.preview.schema.Violation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -62,7 +62,8 @@ public final class OldFiles implements Baseline {
                 continue;
             }
             Manifest twin = ours.put(manifest.id(), manifest);
-if ((twin == null || twin.equals(manifest)) && CrdCheck.of(manifest.json()).isEmpty()) {
+            if ((twin == null || twin.equals(manifest))
+                    && CrdCheck.of(manifest.json()).isEmpty()) {
                 usable.add(manifest);
             } else {
                 invalid.add(manifest.id());
@@ -92,18 +93,32 @@ if ((twin == null || twin.equals(manifest)) && CrdCheck.of(manifest.json()).isEm
         List<Manifest> all = new ArrayList<>(foreign);
         all.addAll(manifests);
         Resources after = new Resources(all, id -> !ours.containsKey(id));
-        List<ResourceReport> reports = new ArrayList<>(); OtherObjects others = new OtherObjects(foreign, manifests);
+        List<ResourceReport> reports = new ArrayList<>();
+        OtherObjects others = new OtherObjects(foreign, manifests);
         for (Manifest manifest : manifests) {
             if (manifest.isOurs()) {
                 ResourceReport report = report(manifest, after);
-if (ofOthers == Change.NEW && !hasNewCluster(manifest, after)) { report = new LossRule(manifest.id().kind(), oldSpec(manifest.id()), CrdCheck.stored(manifest.json()).path("spec")).addTo(report); }
-reports.add(ours.containsKey(manifest.id()) ? others.addTo(report, manifest) : report);
+                if (ofOthers == Change.NEW && !hasNewCluster(manifest, after)) {
+                    report = new LossRule(
+                                    manifest.id().kind(),
+                                    oldSpec(manifest.id()),
+                                    CrdCheck.stored(manifest.json()).path("spec"))
+                            .addTo(report);
+                }
+                reports.add(ours.containsKey(manifest.id()) ? others.addTo(report, manifest) : report);
             }
         }
         for (ResourceId id : ours.keySet()) {
             if (after.get(id).isEmpty() && Kinds.type(id.kind()).isPresent()) {
-ResourceReport report = invalid.contains(id) ? ResourceReport.of(id, Change.DELETED).build().unknown("what its deletion does: it is deleted, and its old manifest is not valid or has placeholders") : deleted(id, after);
-reports.add(others.addTo(new LossRule(id.kind(), oldSpec(id), MissingNode.getInstance()).addTo(report), ours.get(id))); }
+                ResourceReport report = invalid.contains(id)
+                        ? ResourceReport.of(id, Change.DELETED)
+                                .build()
+                                .unknown(
+                                        "what its deletion does: it is deleted, and its old manifest is not valid or has placeholders")
+                        : deleted(id, after);
+                reports.add(others.addTo(
+                        new LossRule(id.kind(), oldSpec(id), MissingNode.getInstance()).addTo(report), ours.get(id)));
+            }
         }
         return reports;
     }
@@ -117,15 +132,28 @@ reports.add(others.addTo(new LossRule(id.kind(), oldSpec(id), MissingNode.getIns
     public void close() {}
 
     private JsonNode oldSpec(ResourceId id) {
-Manifest old = ours.get(id);
-return old == null ? MissingNode.getInstance() : (invalid.contains(id) ? old.json() : CrdCheck.stored(old.json())).path("spec"); }
+        Manifest old = ours.get(id);
+        return old == null
+                ? MissingNode.getInstance()
+                : (invalid.contains(id) ? old.json() : CrdCheck.stored(old.json())).path("spec");
+    }
 
-/** A cluster that starts empty has nothing to lose. A repository has its own data. */
-private boolean hasNewCluster(Manifest manifest, Resources after) {
-ResourceId id = new ResourceId("ElasticCluster", manifest.id().namespace(), manifest.json().at("/spec/clusterRef/name").asText());
-return !ours.containsKey(id) && !ours.containsKey(manifest.id()) && !manifest.id().kind().equals("SnapshotRepository") && after.find(ElasticCluster.class, id.namespace(), id.name()).filter(cluster -> cluster.getSpec().restoreFrom() == null && !cluster.getSpec().takesOver()).isPresent(); }
+    /** A cluster that starts empty has nothing to lose. A repository has its own data. */
+    private boolean hasNewCluster(Manifest manifest, Resources after) {
+        ResourceId id = new ResourceId(
+                "ElasticCluster",
+                manifest.id().namespace(),
+                manifest.json().at("/spec/clusterRef/name").asText());
+        return !ours.containsKey(id)
+                && !ours.containsKey(manifest.id())
+                && !manifest.id().kind().equals("SnapshotRepository")
+                && after.find(ElasticCluster.class, id.namespace(), id.name())
+                        .filter(cluster -> cluster.getSpec().restoreFrom() == null
+                                && !cluster.getSpec().takesOver())
+                        .isPresent();
+    }
 
-/** What runs is older than an invalid manifest. */
+    /** What runs is older than an invalid manifest. */
     static ResourceReportBuilder afterInvalid(ResourceReportBuilder report) {
         return report.change(Change.UNKNOWN)
                 .unchecked(List.of("what changes, because the old manifest is not valid, and was never applied."

@@ -1,5 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.Forecast;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +17,7 @@ import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.live.ApiServer.Resources;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

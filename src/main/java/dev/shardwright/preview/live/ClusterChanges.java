@@ -1,12 +1,8 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.PoolChanges;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
-import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -14,28 +10,21 @@ import dev.shardwright.cluster.plan.outlook.Outlook;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
-import dev.shardwright.cluster.resources.ChangedField;
-import dev.shardwright.cluster.resources.PodChanges;
-import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubeconfig.PortForwards;
-import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.preview.PoolChange;
-import dev.shardwright.preview.PoolChange.Action;
+import dev.shardwright.preview.explain.Forecast;
+import dev.shardwright.preview.explain.PoolChanges;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Says what the plan for a changed spec does to the nodes, why, and what blocks it. It has no side effects. */
 public final class ClusterChanges {
-    
+
     private static final int NAMED = 5;
 
     private final Optional<Forecast> before;
@@ -51,9 +40,12 @@ public final class ClusterChanges {
     }
 
     /** @param before the plan for the current spec; empty if there is none, or if it is not known */
-    public static void describe(Optional<Forecast> before, Forecast after, Findings findings) { describe(before, after, (pool, field) -> List.of(field.text()), findings); }
+    public static void describe(Optional<Forecast> before, Forecast after, Findings findings) {
+        describe(before, after, (pool, field) -> List.of(field.text()), findings);
+    }
 
-static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, Findings findings) { ClusterChanges changes = new ClusterChanges(before, after, findings);
+    static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, Findings findings) {
+        ClusterChanges changes = new ClusterChanges(before, after, findings);
         changes.pools(causes);
         changes.problems();
         changes.obstacles();
@@ -61,7 +53,8 @@ static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Caus
         changes.volumes();
     }
 
-    private void pools(PoolChanges.Causes causes) { findings.pools.addAll(new PoolChanges(before, after, outlook.drains(), causes).list());
+    private void pools(PoolChanges.Causes causes) {
+        findings.pools.addAll(new PoolChanges(before, after, outlook.drains(), causes).list());
         findings.nodes = (int) after.plan().nodes().stream()
                 .filter(node -> node.view().pod().isPresent())
                 .count();

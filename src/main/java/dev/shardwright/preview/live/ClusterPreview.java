@@ -1,6 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.RestartCauses;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -11,6 +9,8 @@ import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.preview.explain.Forecast;
+import dev.shardwright.preview.explain.RestartCauses;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -66,7 +66,11 @@ final class ClusterPreview {
         if (changed.needsElasticsearch()) {
             changed = plan(after, secrets, poll(changed, oldSecrets.orElse(secrets), client));
         }
-        ClusterChanges.describe(current, changed, new RestartCauses(before.orElse(after).sources(found), after.sources(found)), findings);
+        ClusterChanges.describe(
+                current,
+                changed,
+                new RestartCauses(before.orElse(after).sources(found), after.sources(found)),
+                findings);
         describeSecrets(secrets, current, changed);
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);

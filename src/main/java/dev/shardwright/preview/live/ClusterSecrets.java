@@ -1,5 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.EffectiveSpec;
@@ -9,6 +8,7 @@ import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.preview.explain.Forecast;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,5 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.RestartCauses;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecureSettingsRef;
@@ -9,6 +8,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UserSecrets;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
+import dev.shardwright.preview.explain.RestartCauses;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,5 +54,8 @@ record ClusterSpec(ElasticCluster asked, List<SnapshotRepository> repositories, 
         return EffectiveSpec.draft(asked, repositories, found);
     }
 
-RestartCauses.Sources sources(Observation found) { return new RestartCauses.Sources(asked.getSpec(), repositories, draft(found).identities()); }
+    RestartCauses.Sources sources(Observation found) {
+        return new RestartCauses.Sources(
+                asked.getSpec(), repositories, draft(found).identities());
+    }
 }

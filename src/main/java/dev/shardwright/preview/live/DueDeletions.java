@@ -1,71 +1,106 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.api.lifecycle.IndexLifecycle;
-import dev.shardwright.elasticsearch.target.Target;
-import dev.shardwright.connection.ClusterEndpoint;
-import dev.shardwright.api.snapshot.SnapshotSchedule;
+
 import dev.shardwright.api.ClusterRef;
-import java.util.function.Function;
-import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.preview.Loss;
-import java.util.List;
-import dev.shardwright.connection.LinkState;
 import dev.shardwright.api.ElasticCluster;
-import java.util.Optional;
-import dev.shardwright.workflow.WaitingException;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
-import dev.shardwright.connection.TargetClusters;
-import java.util.ArrayList;
-import java.time.Instant;
-import dev.shardwright.elasticsearch.data.HttpData;
-import java.util.Map;
-import dev.shardwright.snapshot.schedule.RetentionPreview;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.preview.ResourceReport;
-import dev.shardwright.lifecycle.LifecyclePreview;
-import io.fabric8.kubernetes.api.model.Pod;
-import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.RunningNode;
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.LinkState;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.lifecycle.LifecyclePreview;
+import dev.shardwright.preview.Loss;
+import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.snapshot.schedule.RetentionPreview;
+import dev.shardwright.workflow.WaitingException;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Names the snapshots and indices that a changed resource deletes now, by the plans of the operator. */
-record DueDeletions(LiveNamespace namespace, KubernetesClient client, Function<String, Optional<ClusterSpec>> clusters) {
- ResourceReport addTo(ResourceReport report, DryRun run) {
-  try {
-   if (run.is(SnapshotSchedule.class) && run.change() != ResourceReport.Change.UNCHANGED) { return snapshots(report, run); }
-   return run.is(IndexLifecycle.class) && report.losses().stream().anyMatch(loss -> loss.of() == Loss.Of.indices) ? indices(report, namespace.after(run, IndexLifecycle.class).orElseThrow().getSpec()) : report;
-  } catch (ApiServer.DeniedException | WaitingException e) { return unnamed(report, e.getMessage()); }
- }
+record DueDeletions(
+        LiveNamespace namespace, KubernetesClient client, Function<String, Optional<ClusterSpec>> clusters) {
+    ResourceReport addTo(ResourceReport report, DryRun run) {
+        try {
+            if (run.is(SnapshotSchedule.class) && run.change() != ResourceReport.Change.UNCHANGED) {
+                return snapshots(report, run);
+            }
+            return run.is(IndexLifecycle.class)
+                            && report.losses().stream().anyMatch(loss -> loss.of() == Loss.Of.indices)
+                    ? indices(
+                            report,
+                            namespace
+                                    .after(run, IndexLifecycle.class)
+                                    .orElseThrow()
+                                    .getSpec())
+                    : report;
+        } catch (ApiServer.DeniedException | WaitingException e) {
+            return unnamed(report, e.getMessage());
+        }
+    }
 
- private ResourceReport snapshots(ResourceReport report, DryRun run) {
-  List<Snapshot> all = namespace.files().api().objects(Snapshot.class, namespace.name(), "");
-  Instant now = Instant.now();
-  List<String> due = new ArrayList<>(RetentionPreview.expired(namespace.after(run, SnapshotSchedule.class).orElseThrow(), all, now));
-  namespace.before(run, SnapshotSchedule.class).ifPresent(old -> due.removeAll(RetentionPreview.expired(old, all, now)));
-  return named(report, Loss.Of.snapshots, due);
- }
+    private ResourceReport snapshots(ResourceReport report, DryRun run) {
+        List<Snapshot> all = namespace.files().api().objects(Snapshot.class, namespace.name(), "");
+        Instant now = Instant.now();
+        List<String> due = new ArrayList<>(RetentionPreview.expired(
+                namespace.after(run, SnapshotSchedule.class).orElseThrow(), all, now));
+        namespace
+                .before(run, SnapshotSchedule.class)
+                .ifPresent(old -> due.removeAll(RetentionPreview.expired(old, all, now)));
+        return named(report, Loss.Of.snapshots, due);
+    }
 
- private ResourceReport indices(ResourceReport report, IndexLifecycleSpec spec) {
-  Optional<ClusterSpec> found = Optional.ofNullable(spec.clusterRef()).map(ClusterRef::name).flatMap(clusters);
-  if (found.isEmpty()) { return unnamed(report, "its cluster is external, or was not found. With spec.dryRun: true, the status names them"); }
-  ElasticCluster cluster = found.get().asked();
-  Observation seen = new ReadState(Map.of(), Map.of(), ElasticsearchReading.NONE).observe(cluster, namespace.files().live());
-  List<Pod> pods = RunningNode.toAsk(seen.pods());
-  if (pods.isEmpty()) { return unnamed(report, "no node runs"); }
-  Credentials access = ClusterSecrets.read(found.get(), seen, false, Instant.now()).access().orElseThrow();
-  return ElasticsearchReading.forwarded(cluster.getMetadata(), pods, client, namespace.files().api(),
-   nodes -> named(report, Loss.Of.indices, expired(spec, access.target(cluster, nodes))), why -> unnamed(report, why));
- }
+    private ResourceReport indices(ResourceReport report, IndexLifecycleSpec spec) {
+        Optional<ClusterSpec> found =
+                Optional.ofNullable(spec.clusterRef()).map(ClusterRef::name).flatMap(clusters);
+        if (found.isEmpty()) {
+            return unnamed(
+                    report, "its cluster is external, or was not found. With spec.dryRun: true, the status names them");
+        }
+        ElasticCluster cluster = found.get().asked();
+        Observation seen = new ReadState(Map.of(), Map.of(), ElasticsearchReading.NONE)
+                .observe(cluster, namespace.files().live());
+        List<Pod> pods = RunningNode.toAsk(seen.pods());
+        if (pods.isEmpty()) {
+            return unnamed(report, "no node runs");
+        }
+        Credentials access = ClusterSecrets.read(found.get(), seen, false, Instant.now())
+                .access()
+                .orElseThrow();
+        return ElasticsearchReading.forwarded(
+                cluster.getMetadata(),
+                pods,
+                client,
+                namespace.files().api(),
+                nodes -> named(report, Loss.Of.indices, expired(spec, access.target(cluster, nodes))),
+                why -> unnamed(report, why));
+    }
 
- private static List<String> expired(IndexLifecycleSpec spec, Target target) {
-  try (HttpData data = new HttpData(target)) {
-   LinkState link = new LinkState.Usable(new ClusterEndpoint(spec.clusterRef().name(), target));
-   return LifecyclePreview.expired(spec, new TargetClusters(any -> data).at(() -> link, () -> {}), Instant.now());
-  }
- }
+    private static List<String> expired(IndexLifecycleSpec spec, Target target) {
+        try (HttpData data = new HttpData(target)) {
+            LinkState link =
+                    new LinkState.Usable(new ClusterEndpoint(spec.clusterRef().name(), target));
+            return LifecyclePreview.expired(
+                    spec, new TargetClusters(any -> data).at(() -> link, () -> {}), Instant.now());
+        }
+    }
 
- private static ResourceReport named(ResourceReport report, Loss.Of of, List<String> names) {
-  return names.isEmpty() ? report : report.losing(List.of(new Loss(of, "due for deletion now", names)));
- }
+    private static ResourceReport named(ResourceReport report, Loss.Of of, List<String> names) {
+        return names.isEmpty() ? report : report.losing(List.of(new Loss(of, "due for deletion now", names)));
+    }
 
- private static ResourceReport unnamed(ResourceReport report, String why) { return report.unknown("what is deleted now: " + why); }
+    private static ResourceReport unnamed(ResourceReport report, String why) {
+        return report.unknown("what is deleted now: " + why);
+    }
 }

@@ -1,5 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.cluster.observation.ClusterReadings;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -18,6 +17,7 @@ import dev.shardwright.elasticsearch.upgrade.UpgradeFactsReader;
 import dev.shardwright.kubeconfig.PodLogin;
 import dev.shardwright.kubeconfig.PortForwards;
 import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.preview.explain.Forecast;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,10 +56,23 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
      */
     static ElasticsearchReading of(
             Forecast forecast, Function<List<Endpoint>, Target> target, KubernetesClient client, ApiServer api) {
-        return forwarded(forecast.cluster().getMetadata(), RunningNode.toAsk(forecast.seen().pods()), client, api, nodes -> read(forecast, target.apply(nodes)), ElasticsearchReading::failed); }
+        return forwarded(
+                forecast.cluster().getMetadata(),
+                RunningNode.toAsk(forecast.seen().pods()),
+                client,
+                api,
+                nodes -> read(forecast, target.apply(nodes)),
+                ElasticsearchReading::failed);
+    }
 
-/** Asks through port-forwards to at least one pod. */
-static <T> T forwarded(ObjectMeta cluster, List<Pod> pods, KubernetesClient client, ApiServer api, Function<List<Endpoint>, T> ask, Function<String, T> failed) {
+    /** Asks through port-forwards to at least one pod. */
+    static <T> T forwarded(
+            ObjectMeta cluster,
+            List<Pod> pods,
+            KubernetesClient client,
+            ApiServer api,
+            Function<List<Endpoint>, T> ask,
+            Function<String, T> failed) {
         try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
             api.requirePortForward(
                     cluster.getNamespace(), pods.getFirst().getMetadata().getName());

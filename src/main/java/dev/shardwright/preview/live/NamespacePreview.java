@@ -1,8 +1,6 @@
 package dev.shardwright.preview.live;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.shardwright.preview.loss.LossRule;
-import dev.shardwright.preview.explain.Forecast;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ConditionReason;
@@ -21,10 +19,12 @@ import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.kibana.KibanaChange;
 import dev.shardwright.preview.kibana.KibanaState;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
+import dev.shardwright.preview.loss.LossRule;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -104,12 +104,22 @@ final class NamespacePreview {
             kibana(run);
         }
         ResourceReport report = run.findings().report(run.id(), run.change());
-if (run.after().isEmpty() || !report.problems().isEmpty()) { return report; }
-LossRule rule = new LossRule(run.id().kind(), run.before().map(json -> json.path("spec")).orElse(MissingNode.getInstance()), run.after().get().path("spec"));
-return new DueDeletions(namespace, client, this::runningCluster).addTo(rule.addTo(report), run); }
+        if (run.after().isEmpty() || !report.problems().isEmpty()) {
+            return report;
+        }
+        LossRule rule = new LossRule(
+                run.id().kind(),
+                run.before().map(json -> json.path("spec")).orElse(MissingNode.getInstance()),
+                run.after().get().path("spec"));
+        return new DueDeletions(namespace, client, this::runningCluster).addTo(rule.addTo(report), run);
+    }
 
-private Optional<ClusterSpec> runningCluster(String name) {
-return namespace.known(ElasticCluster.class, denied -> {}).stream().filter(run -> run.id().name().equals(name)).findFirst().flatMap(this::clusterBefore); }
+    private Optional<ClusterSpec> runningCluster(String name) {
+        return namespace.known(ElasticCluster.class, denied -> {}).stream()
+                .filter(run -> run.id().name().equals(name))
+                .findFirst()
+                .flatMap(this::clusterBefore);
+    }
 
     private void cluster(DryRun run) {
         Findings findings = run.findings();

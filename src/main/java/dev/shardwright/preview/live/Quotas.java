@@ -1,5 +1,4 @@
 package dev.shardwright.preview.live;
-import dev.shardwright.preview.explain.Forecast;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.Storage;
@@ -7,6 +6,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.explain.Forecast;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;

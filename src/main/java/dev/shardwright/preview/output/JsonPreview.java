@@ -1,12 +1,11 @@
 package dev.shardwright.preview.output;
-import dev.shardwright.preview.Loss;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.preview.Loss;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.Preview;
 import dev.shardwright.preview.PreviewFinding;
@@ -14,6 +13,7 @@ import dev.shardwright.preview.ResourceReport;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The preview for programs. The names are written out here, so that renaming a record does not change them. */
 final class JsonPreview {
@@ -26,7 +26,8 @@ final class JsonPreview {
         ObjectNode root = JSON.createObjectNode().put("result", preview.result().name());
         ArrayNode resources = root.putArray("resources");
         preview.reports().forEach(report -> resources.add(resource(report, preview.of(report))));
-        Stream.concat(preview.skipped().stream(), preview.unchecked().stream()).forEach(root.putArray("unchecked")::add);
+        Stream.concat(preview.skipped().stream(), preview.unchecked().stream())
+                .forEach(root.putArray("unchecked")::add);
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
         } catch (JsonProcessingException e) {
@@ -56,10 +57,16 @@ final class JsonPreview {
         report.notes().forEach(resource.putArray("notes")::add);
         report.unchecked().forEach(resource.putArray("unchecked")::add);
         resource.put("environment", report.environment());
-report.fields().forEach(resource.putArray("fields")::add);
-ArrayNode losses = resource.putArray("losses");
-for (Loss loss : report.losses()) { loss.names().forEach(losses.addObject().put("of", loss.of().name()).put("message", loss.message()).putArray("names")::add); }
-return resource;
+        report.fields().forEach(resource.putArray("fields")::add);
+        ArrayNode losses = resource.putArray("losses");
+        for (Loss loss : report.losses()) {
+            loss.names()
+                    .forEach(losses.addObject()
+                            .put("of", loss.of().name())
+                            .put("message", loss.message())
+                            .putArray("names")::add);
+        }
+        return resource;
     }
 
     private static void findings(List<PreviewFinding> findings, ArrayNode into) {

@@ -26,7 +26,8 @@ final class MarkdownPreview {
         for (int i = 0; i < reports.size() && text.length() <= LONGEST; i++) {
             text.append(section(reports.get(i), wording));
         }
-        preview.skipped().forEach(what -> text.append('\n').append(item("**not checked**", what)));if (text.length() > LONGEST) {
+        preview.skipped().forEach(what -> text.append('\n').append(item("**not checked**", what)));
+        if (text.length() > LONGEST) {
             text.setLength(text.lastIndexOf("\n", LONGEST));
             text.append("\n\nThe rest is left out, because it is too long for a comment. Use `--output text`.\n");
         }
@@ -36,15 +37,17 @@ final class MarkdownPreview {
     }
 
     private static String section(ResourceReport report, Wording wording) {
-        StringBuilder text = new StringBuilder(
-                "\n#### " + code(wording.title(report)) + ": " + wording.headline(report) + "\n\n");
+        StringBuilder text =
+                new StringBuilder("\n#### " + code(wording.title(report)) + ": " + wording.headline(report) + "\n\n");
         report.problems().forEach(problem -> text.append(item("**error**", Wording.withPlace(problem))));
-        report.losses().forEach(loss -> text.append(item("**loss**", loss.text())));for (PoolChange pool : report.pools()) {
+        report.losses().forEach(loss -> text.append(item("**loss**", loss.text())));
+        for (PoolChange pool : report.pools()) {
             text.append(item("**" + pool.action().word() + " " + pool.nodes().size() + "** in", pool.pool()));
             pool.causes()
                     .forEach(cause -> text.append("  - ").append(code(cause)).append('\n'));
         }
-        report.fields().forEach(field -> text.append(item("field", field)));report.blocked().forEach(why -> text.append(item("**blocked**", why)));
+        report.fields().forEach(field -> text.append(item("field", field)));
+        report.blocked().forEach(why -> text.append(item("**blocked**", why)));
         report.notes().forEach(note -> text.append(item("note", note)));
         report.unchecked().forEach(what -> text.append(item("not checked", what)));
         for (PreviewFinding warning : report.warnings()) {

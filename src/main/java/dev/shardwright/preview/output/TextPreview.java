@@ -17,7 +17,9 @@ final class TextPreview {
         for (ResourceReport report : wording.shown()) {
             lines.add(wording.title(report) + ": " + wording.headline(report));
             report.problems().forEach(problem -> lines.add("  error: " + Wording.withPlace(problem)));
-            report.losses().forEach(loss -> lines.add("  loss: " + loss.text()));lines.addAll(pools(report.pools()));report.fields().forEach(field -> lines.add("  " + field));
+            report.losses().forEach(loss -> lines.add("  loss: " + loss.text()));
+            lines.addAll(pools(report.pools()));
+            report.fields().forEach(field -> lines.add("  " + field));
             report.blocked().forEach(text -> lines.add("  blocked: " + text));
             report.notes().forEach(text -> lines.add("  note: " + text));
             report.warnings()
@@ -25,7 +27,8 @@ final class TextPreview {
             report.unchecked().forEach(text -> lines.add("  not checked: " + text));
             lines.add("");
         }
-        preview.skipped().forEach(text -> lines.add("Not checked: " + text));preview.unchecked().forEach(text -> lines.add("Not checked: " + text + "."));
+        preview.skipped().forEach(text -> lines.add("Not checked: " + text));
+        preview.unchecked().forEach(text -> lines.add("Not checked: " + text + "."));
         lines.add(wording.result());
         return lines.stream().map(Wording::line).collect(Collectors.joining("\n", "", "\n"));
     }

@@ -1,12 +1,7 @@
 package dev.shardwright.preview.output;
-import java.util.stream.Collectors;
-import dev.shardwright.preview.Loss;
-import java.util.Map;
-import java.util.Set;
-import java.util.EnumMap;
-import java.util.Comparator;
-import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 
+import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
+import dev.shardwright.preview.Loss;
 import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.Preview;
 import dev.shardwright.preview.PreviewFinding;
@@ -14,9 +9,14 @@ import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The sentences that the text and the Markdown share. */
 record Wording(Preview preview) {
@@ -25,7 +25,7 @@ record Wording(Preview preview) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9.]*");
     private static final Set<String> WITH_PODS = Set.of("ElasticCluster", "Kibana", "SnapshotRepository");
-private static final int LONGEST_LINE = 2_000;
+    private static final int LONGEST_LINE = 2_000;
 
     /** A text from the user's files as one line of visible characters. */
     static String line(String text) {
@@ -42,7 +42,10 @@ private static final int LONGEST_LINE = 2_000;
 
     /** The resources about which there is something to say. */
     List<ResourceReport> shown() {
-        return preview.reports().stream().filter(report -> !isQuiet(report)).sorted(Comparator.comparing(report -> report.losses().isEmpty())).toList();
+        return preview.reports().stream()
+                .filter(report -> !isQuiet(report))
+                .sorted(Comparator.comparing(report -> report.losses().isEmpty()))
+                .toList();
     }
 
     /** The first line of a report. It has no text from the files. */
@@ -64,23 +67,35 @@ private static final int LONGEST_LINE = 2_000;
     }
 
     private String disruption() {
-List<Loss> losses = preview.reports().stream().flatMap(report -> report.losses().stream()).toList();
-boolean stops = preview.reports().stream().flatMap(report -> report.pools().stream()).anyMatch(pool -> pool.action().disrupts());
-return losses.isEmpty() ? "Nodes restart or go" : "Deletes or overwrites " + lost(losses) + (stops ? ". Nodes restart or go" : ""); }
+        List<Loss> losses = preview.reports().stream()
+                .flatMap(report -> report.losses().stream())
+                .toList();
+        boolean stops = preview.reports().stream()
+                .flatMap(report -> report.pools().stream())
+                .anyMatch(pool -> pool.action().disrupts());
+        return losses.isEmpty()
+                ? "Nodes restart or go"
+                : "Deletes or overwrites " + lost(losses) + (stops ? ". Nodes restart or go" : "");
+    }
 
-/** For example {@code indices (2 now), access}. */
-private static String lost(List<Loss> losses) {
-Map<Loss.Of, Integer> known = new EnumMap<>(Loss.Of.class);
-losses.forEach(loss -> known.merge(loss.of(), loss.names().size(), Integer::sum));
-return known.entrySet().stream().map(of -> of.getKey() + (of.getValue() == 0 ? "" : " (" + of.getValue() + " now)")).collect(Collectors.joining(", ")); }
+    /** For example {@code indices (2 now), access}. */
+    private static String lost(List<Loss> losses) {
+        Map<Loss.Of, Integer> known = new EnumMap<>(Loss.Of.class);
+        losses.forEach(loss -> known.merge(loss.of(), loss.names().size(), Integer::sum));
+        return known.entrySet().stream()
+                .map(of -> of.getKey() + (of.getValue() == 0 ? "" : " (" + of.getValue() + " now)"))
+                .collect(Collectors.joining(", "));
+    }
 
-/** A cluster has only its name. The namespace is shown if there are several. */
-String title(ResourceReport report) { ResourceId id = report.id();
+    /** A cluster has only its name. The namespace is shown if there are several. */
+    String title(ResourceReport report) {
+        ResourceId id = report.id();
         boolean several = preview.reports().stream()
                 .anyMatch(other -> !other.id().namespace().equals(id.namespace()));
         return (id.kind().equals("ElasticCluster") ? "" : name(id.kind()) + " ")
                 + (several && !id.namespace().isEmpty() ? name(id.namespace()) + "/" : "")
-                + name(id.name()) + (report.environment().isEmpty() ? "" : " in " + name(report.environment()));
+                + name(id.name())
+                + (report.environment().isEmpty() ? "" : " in " + name(report.environment()));
     }
 
     /** A summary such as {@code 5 of 8 nodes restart, 1 is removed}. It has no text from the files. */
@@ -99,8 +114,10 @@ String title(ResourceReport report) { ResourceId id = report.id();
                 effects.add((effects.isEmpty() ? all : String.valueOf(nodes)) + " " + verb(action, nodes));
             }
         }
-        if (!report.losses().isEmpty()) { effects.addFirst("loses " + lost(report.losses())); }
-String state = state(report, effects.isEmpty());
+        if (!report.losses().isEmpty()) {
+            effects.addFirst("loses " + lost(report.losses()));
+        }
+        String state = state(report, effects.isEmpty());
         if (!state.isEmpty()) {
             effects.addFirst(state);
         }
@@ -115,7 +132,10 @@ String state = state(report, effects.isEmpty());
         return switch (report.change()) {
             case NEW -> "new";
             case DELETED -> "deleted";
-            case UNKNOWN -> result == Preview.Result.Unknown ? (WITH_PODS.contains(report.id().kind()) ? "nodes may restart" : "not fully compared") : alone ? "valid" : "";
+            case UNKNOWN ->
+                result == Preview.Result.Unknown
+                        ? (WITH_PODS.contains(report.id().kind()) ? "nodes may restart" : "not fully compared")
+                        : alone ? "valid" : "";
             case UNCHANGED -> alone ? "unchanged" : "";
             case CHANGED -> !alone ? "" : report.nodes() > 0 ? "changed, nothing restarts" : "changed";
         };
@@ -132,7 +152,8 @@ String state = state(report, effects.isEmpty());
 
     private boolean isQuiet(ResourceReport report) {
         return (report.change() == Change.UNCHANGED || !preview.compared())
-                && report.pools().isEmpty() && report.losses().isEmpty()
+                && report.pools().isEmpty()
+                && report.losses().isEmpty()
                 && report.problems().isEmpty()
                 && report.warnings().isEmpty()
                 && report.blocked().isEmpty()

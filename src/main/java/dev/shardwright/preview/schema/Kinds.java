@@ -62,9 +62,11 @@ public final class Kinds {
     }
 
     private static JsonNode read(Class<?> type) {
-        return document("/dev/shardwright/crds/" + HasMetadata.getFullResourceName(type) + ".yaml").at("/spec/versions/0/schema/openAPIV3Schema"); }
+        return document("/dev/shardwright/crds/" + HasMetadata.getFullResourceName(type) + ".yaml")
+                .at("/spec/versions/0/schema/openAPIV3Schema");
+    }
 
-static JsonNode document(String file) {
+    static JsonNode document(String file) {
         try (InputStream in = Objects.requireNonNull(Kinds.class.getResourceAsStream(file), file)) {
             return Documents.parse(new String(in.readAllBytes(), UTF_8)).list().getFirst();
         } catch (IOException e) {

@@ -138,11 +138,18 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     }
 
     /** Whether only the return of a node can complete the restore. A restart of all nodes ends it without any sign. */
-boolean isStranded() {
-return primaries().noneMatch(p -> p.copy().state() == ShardCopy.State.INITIALIZING)
-&& primaries().anyMatch(p -> !isActive(p.copy()) && p.copy().unassigned().filter(why -> why.allocation().equals(GIVEN_UP) || why.allocation().equals("no_valid_shard_copy")).isPresent()); }
+    boolean isStranded() {
+        return primaries().noneMatch(p -> p.copy().state() == ShardCopy.State.INITIALIZING)
+                && primaries()
+                        .anyMatch(p -> !isActive(p.copy())
+                                && p.copy()
+                                        .unassigned()
+                                        .filter(why -> why.allocation().equals(GIVEN_UP)
+                                                || why.allocation().equals("no_valid_shard_copy"))
+                                        .isPresent());
+    }
 
-/** The indices of which a shard is not restored. */
+    /** The indices of which a shard is not restored. */
     Set<String> unfinished() {
         return primaries().filter(p -> !isActive(p.copy())).map(Primary::index).collect(Collectors.toSet());
     }

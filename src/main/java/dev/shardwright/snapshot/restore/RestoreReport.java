@@ -153,7 +153,13 @@ final class RestoreReport {
                 .sum();
         Optional<String> limit = elapsed.flatMap(time -> tuning.flatMap(known -> known.limitAfter(copied, time)));
         RestoreStatusBuilder progress = at(Step.Restoring)
-                .waitingFor(copying.allocationProblem().map(problem -> copying.isStranded() ? problem + ". If this stays when all nodes are back, the restore was interrupted: delete this Restore, and create it again" : problem).or(() -> limit).orElse(null))
+                .waitingFor(copying.allocationProblem()
+                        .map(problem -> copying.isStranded()
+                                ? problem
+                                        + ". If this stays when all nodes are back, the restore was interrupted: delete this Restore, and create it again"
+                                : problem)
+                        .or(() -> limit)
+                        .orElse(null))
                 .percent(percent)
                 .shards(shards)
                 .bytes(copying.byteProgress().orElse(before.bytes()))

@@ -45,16 +45,15 @@ import java.util.TreeSet;
 final class RestoreWorkflow implements Workflow<RestoreStatus> {
     private static final Duration REPLICAS_START = Duration.ofSeconds(3);
 
-/** A recovery waits this long for a node that may have a complete shard, and then starts again. */
-private static final Duration NODE_RETURNS = Duration.ofMinutes(2);
-
+    /** A recovery waits this long for a node that may have a complete shard, and then starts again. */
+    private static final Duration NODE_RETURNS = Duration.ofMinutes(2);
 
     private final WorkflowRun<Restore, RestoreStatus> run;
     private final RestoreReferences references;
     private final TargetClusters clusters;
     private final OwnObjects objects;
     private Optional<Instant> strandedSince = Optional.empty();
-private boolean isDamageRecorded;
+    private boolean isDamageRecorded;
 
     RestoreWorkflow(
             WorkflowRun<Restore, RestoreStatus> run,
@@ -265,9 +264,16 @@ private boolean isDamageRecorded;
                                     : consequences(progress, record)));
         }
         strandedSince = progress.isStranded() ? Optional.of(strandedSince.orElse(run.now())) : Optional.empty();
-if (run.resource().recoversCluster() && strandedSince.filter(since -> run.now().isAfter(since.plus(NODE_RETURNS))).isPresent()) {
-throw new FailedException(SnapshotReason.RestoreFailed, "the restore was interrupted, and no node has all of " + ShortList.of(new TreeSet<>(progress.unfinished()))); }
-Optional<String> setback = progress.setback();
+        if (run.resource().recoversCluster()
+                && strandedSince
+                        .filter(since -> run.now().isAfter(since.plus(NODE_RETURNS)))
+                        .isPresent()) {
+            throw new FailedException(
+                    SnapshotReason.RestoreFailed,
+                    "the restore was interrupted, and no node has all of "
+                            + ShortList.of(new TreeSet<>(progress.unfinished())));
+        }
+        Optional<String> setback = progress.setback();
         if (setback.isPresent() && TestCopies.areMadeBy(run.resource())) {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,

@@ -54,9 +54,11 @@ final class RetentionRule {
                 .map(run -> deletion(view, run, run.expiring().orElseThrow()));
     }
 
-    Optional<Change> next() { return all().stream().findFirst(); }
+    Optional<Change> next() {
+        return all().stream().findFirst();
+    }
 
-List<Change> all() {
+    List<Change> all() {
         List<Change> deletions = new ArrayList<>(good());
         deletions.addAll(bad());
         return deletions;

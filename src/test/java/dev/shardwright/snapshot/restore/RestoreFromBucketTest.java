@@ -1,5 +1,4 @@
 package dev.shardwright.snapshot.restore;
-import dev.shardwright.api.snapshot.RestoreStatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -162,8 +161,14 @@ class RestoreFromBucketTest {
                 .isEmpty();
     }
 
-@Test void recoveryThatARestartHasInterruptedEndsSoThatTheNextOneStarts() {
-RestoreWorld world = RestoreWorkflowTest.copying(FakeIndex.Shard.LOST);
-RestoreStatus running = world.status(); asRecovery(world, 1); world.resource.setStatus(running); world.stopAfter(100_000);
-assertThat(world.endsWith("RestoreFailed")).contains("interrupted"); }
+    @Test
+    void recoveryThatARestartHasInterruptedEndsSoThatTheNextOneStarts() {
+        RestoreWorld world = world(1, 2, "clusterRef: {name: es}");
+        asRecovery(world, 1);
+        world.stopAfter(1);
+        assertThat(world.restore()).isFalse();
+        world.cluster.indices.get("logs-0000").shards.set(0, FakeIndex.Shard.LOST);
+        world.stopAfter(100_000);
+        assertThat(world.endsWith("RestoreFailed")).contains("interrupted");
+    }
 }

@@ -533,7 +533,7 @@ class RestoreWorkflowTest {
         assertThat(world.status().waitingFor()).isEqualTo("the index settings could not be set back: illegal: no");
     }
 
-    static RestoreWorld copying(FakeIndex.Shard shard) {
+    private static RestoreWorld copying(FakeIndex.Shard shard) {
         RestoreWorld world = world();
         runFor(world, 1);
         world.cluster.indices.get("a").shards.set(0, shard);

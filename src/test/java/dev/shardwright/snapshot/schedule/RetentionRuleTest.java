@@ -1,24 +1,24 @@
 package dev.shardwright.snapshot.schedule;
-import dev.shardwright.preview.loss.LossRule;
-import dev.shardwright.convert.text.Documents;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 import static dev.shardwright.snapshot.schedule.Scene.NIGHTLY;
 import static dev.shardwright.snapshot.schedule.Scene.condition;
 import static dev.shardwright.snapshot.schedule.Scene.deleting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSpec;
+import dev.shardwright.convert.text.Documents;
+import dev.shardwright.preview.loss.LossRule;
 import dev.shardwright.snapshot.schedule.Change.DeleteSnapshot;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -300,20 +300,30 @@ class RetentionRuleTest {
         assertThat(deleted(scene)).containsExactly(2);
     }
 
-@Test void anEditWithoutALossInItsPreviewDeletesNothingMore() {
- Map<JsonNode, List<Integer>> results = new LinkedHashMap<>();
- for (String count : List.of("", "maxCount: 4,", "maxCount: 9,", "maxCount: 30,")) {
-  for (String age : List.of("", "maxAge: 1h,", "maxAge: 72h,", "maxAge: 1w,", "maxAge: 8d,")) {
-   for (String least : List.of("", "minCount: 0", "minCount: 2", "minCount: 4")) {
-    String retention = "{" + count + " " + age + " " + least + "}";
-    Scene scene = scene(retention);
-    IntStream.rangeClosed(10, 22).forEach(day -> scene.good(day(day)));
-    List<String> named = RetentionPreview.expired(scene.schedule, scene.snapshots, Instant.parse(NOW));
-    List<Integer> deleted = deleted(scene);
-    assertThat(named).map(name -> Integer.valueOf(name.substring(14, 16))).isEqualTo(deleted);
-    results.put(Documents.parse("retention: " + retention).list().getFirst(), deleted);
-   } } }
- results.forEach((before, earlier) -> results.forEach((after, later) ->
-  assertThat(earlier.containsAll(later) || !new LossRule("SnapshotSchedule", before, after).losses().isEmpty()).as("%s -> %s", before, after).isTrue()));
-}
+    @Test
+    void anEditWithoutALossInItsPreviewDeletesNothingMore() {
+        Map<JsonNode, List<Integer>> results = new LinkedHashMap<>();
+        for (String count : List.of("", "maxCount: 4,", "maxCount: 9,", "maxCount: 30,")) {
+            for (String age : List.of("", "maxAge: 1h,", "maxAge: 72h,", "maxAge: 1w,", "maxAge: 8d,")) {
+                for (String least : List.of("", "minCount: 0", "minCount: 2", "minCount: 4")) {
+                    String retention = "{" + count + " " + age + " " + least + "}";
+                    Scene scene = scene(retention);
+                    IntStream.rangeClosed(10, 22).forEach(day -> scene.good(day(day)));
+                    List<String> named = RetentionPreview.expired(scene.schedule, scene.snapshots, Instant.parse(NOW));
+                    List<Integer> deleted = deleted(scene);
+                    assertThat(named)
+                            .map(name -> Integer.valueOf(name.substring(14, 16)))
+                            .isEqualTo(deleted);
+                    results.put(
+                            Documents.parse("retention: " + retention).list().getFirst(), deleted);
+                }
+            }
+        }
+        results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(earlier.containsAll(later)
+                        || !new LossRule("SnapshotSchedule", before, after)
+                                .losses()
+                                .isEmpty())
+                .as("%s -> %s", before, after)
+                .isTrue()));
+    }
 }
