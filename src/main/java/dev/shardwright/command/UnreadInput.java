@@ -1,7 +1,6 @@
 package dev.shardwright.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.schema.Kinds;
@@ -29,7 +28,7 @@ final class UnreadInput {
         for (Manifest manifest : manifests) {
             List<String> needed = Placeholders.needed(manifest);
             if (!needed.isEmpty()) {
-                lines.add(manifest.id() + " has the placeholders " + ShortList.of(needed, 5)
+                lines.add(manifest.id() + " has the placeholders " + String.join(", ", needed)
                         + ". Fill them first, on both sides, for example with flux envsubst --strict");
             }
         }
