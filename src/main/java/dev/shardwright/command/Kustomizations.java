@@ -24,7 +24,7 @@ final class Kustomizations {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Set<Path> folders = new TreeSet<>();
-    private final Set<Path> used = new HashSet<>();
+    private final Set<Path> used = new HashSet<>(); private final Set<Path> components = new HashSet<>(); private final Set<Path> withBase = new HashSet<>();
 
     Kustomizations(Path top, List<Path> files) {
         files.stream()
@@ -43,7 +43,7 @@ final class Kustomizations {
             for (JsonNode document :
                     Documents.parse(TextFile.read(file.toString(), 1).text()).list()) {
                 if (document.path("kind").asText().equals("Component")) {
-                    used.add(file.getParent());
+                    components.add(file.getParent());
                 }
                 document.propertyStream()
                         .filter(field -> field.getValue().isArray())
@@ -52,16 +52,15 @@ final class Kustomizations {
                         .filter(name -> name.matches("[^\\p{Cc}:*?\"<>|]+"))
                         .map(name -> file.resolveSibling(name).normalize())
                         .filter(path -> !path.equals(file.getParent()))
-                        .forEach(used::add);
+                        .forEach(path -> { used.add(path); if (Files.isDirectory(path) && !path.startsWith(file.getParent())) { withBase.add(file.getParent()); } });
             }
         } catch (SyntaxException | InvalidInputException e) {
             // Its build reports the mistake.
         }
     }
 
-    /** The folders that no other one includes. */
-    List<Path> overlays() {
-        return folders.stream().filter(folder -> !used.contains(folder)).toList();
+    /** The folders that no other one includes, and those between a base and an overlay: prod can be made of staging. */
+List<Path> overlays() { return folders.stream().filter(folder -> !components.contains(folder)).filter(folder -> !used.contains(folder) || (withBase.contains(folder) && !surrounds(folder.getParent()))).toList();
     }
 
     boolean uses(Path file) {

@@ -63,7 +63,8 @@ final class PreviewInput {
                 .toList();
         Kustomizations kustomizations = new Kustomizations(top, all);
         for (Path overlay : kustomizations.overlays()) {
-            String command = "kustomize build " + shown(overlay);
+            if (charts.stream().anyMatch(overlay::startsWith)) { continue; }
+String command = "kustomize build " + shown(overlay);
             Kustomizations.build(overlay, command, kubectl)
                     .ifPresentOrElse(
                             built -> add(built, base.relativize(overlay), false),

@@ -45,7 +45,14 @@ class RepositoryLayoutsTest {
         assertThat(preview(3)).contains("search in staging: deleted");
     }
 
-    @Test
+    @Test void anOverlayThatAnotherIncludesIsComparedToo() throws IOException {
+String replicas = "patches: [{target: {kind: ElasticCluster}, patch: '- {op: replace, path: /spec/nodePools/1/replicas, value: 2}'}]";
+both("base/search.yaml", CLUSTER); both("base/kustomization.yaml", "resources: [search.yaml]"); both("staging/kustomization.yaml", OVERLAY);
+both("prod/kustomization.yaml", "resources: [../staging]\n" + replicas);
+write("new/staging/kustomization.yaml", OVERLAY + replicas);
+assertThat(preview(3)).contains("search in staging: 3 of 8 nodes are removed"); }
+
+@Test
     void aKustomizationThatIsNotBuiltNamesTheCommand() throws IOException {
         kubectl = folder.resolve("none").toString();
         both("app/kustomization.yaml", "resources: [missing.yaml]");
