@@ -33,7 +33,7 @@ jobs:
 
       # If your registry needs a login, add docker/login-action here.
 
-      # The kubectl of the runner builds kustomizations. For remote bases, build them in an earlier step.
+      # The kubectl of the runner builds kustomizations. Render remote bases and placeholders in an earlier step.
       # No text of the pull request becomes part of a command: it goes from file to file.
       - name: Compare with the base branch
         id: preview

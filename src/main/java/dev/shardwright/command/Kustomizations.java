@@ -9,8 +9,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,7 +27,9 @@ final class Kustomizations {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Set<Path> folders = new TreeSet<>();
-    private final Set<Path> used = new HashSet<>(); private final Set<Path> components = new HashSet<>(); private final Set<Path> withBase = new HashSet<>();
+    private final Set<Path> used = new HashSet<>();
+    private final Set<Path> components = new HashSet<>();
+    private final Map<Path, List<Path>> includes = new HashMap<>();
 
     Kustomizations(Path top, List<Path> files) {
         files.stream()
@@ -39,6 +44,8 @@ final class Kustomizations {
 
     private void read(Path file) {
         folders.add(file.getParent());
+        List<Path> own = new ArrayList<>(List.of(file));
+        includes.put(file.getParent(), own);
         try {
             for (JsonNode document :
                     Documents.parse(TextFile.read(file.toString(), 1).text()).list()) {
@@ -52,27 +59,43 @@ final class Kustomizations {
                         .filter(name -> name.matches("[^\\p{Cc}:*?\"<>|]+"))
                         .map(name -> file.resolveSibling(name).normalize())
                         .filter(path -> !path.equals(file.getParent()))
-                        .forEach(path -> { used.add(path); if (Files.isDirectory(path) && !path.startsWith(file.getParent())) { withBase.add(file.getParent()); } });
+                        .forEach(own::add);
             }
         } catch (SyntaxException | InvalidInputException e) {
             // Its build reports the mistake.
         }
+        used.addAll(own);
     }
 
     /** The folders that no other one includes, and those between a base and an overlay: prod can be made of staging. */
-List<Path> overlays() { return folders.stream().filter(folder -> !components.contains(folder)).filter(folder -> !used.contains(folder) || (withBase.contains(folder) && !surrounds(folder.getParent()))).toList();
+    List<Path> overlays() {
+        return folders.stream()
+                .filter(folder -> !components.contains(folder))
+                .filter(folder -> !used.contains(folder) || (hasBase(folder) && !surrounds(folder.getParent())))
+                .toList();
+    }
+
+    private boolean hasBase(Path folder) {
+        return includes.get(folder).stream().anyMatch(path -> Files.isDirectory(path) && !path.startsWith(folder));
+    }
+
+    /** What an overlay is made of, as far as it is in the directory. */
+    List<Path> partsOf(Path overlay) {
+        List<Path> parts = new ArrayList<>(List.of(overlay));
+        for (int i = 0; i < parts.size(); i++) {
+            parts.addAll(includes.getOrDefault(parts.get(i), List.of()).stream()
+                    .filter(part -> !parts.contains(part))
+                    .toList());
+        }
+        return parts;
     }
 
     boolean uses(Path file) {
-        return used.contains(file) || isKustomization(file);
+        return used.contains(file);
     }
 
     boolean surrounds(Path file) {
         return folders.stream().anyMatch(file::startsWith);
-    }
-
-    private static boolean isKustomization(Path file) {
-        return FILES.contains(file.getFileName().toString());
     }
 
     /** What kustomize or kubectl prints; empty if neither succeeds. Their errors can quote Secrets, and are not shown. */

@@ -4,12 +4,14 @@ import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.preview.schema.Kinds;
 import java.io.File;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One side of a preview: what was read from its files and directories, and what was not. */
 final class PreviewInput {
@@ -63,23 +65,17 @@ final class PreviewInput {
                 .toList();
         Kustomizations kustomizations = new Kustomizations(top, all);
         for (Path overlay : kustomizations.overlays()) {
-            if (charts.stream().anyMatch(overlay::startsWith)) { continue; }
-String command = "kustomize build " + shown(overlay);
+            if (charts.stream().anyMatch(overlay::startsWith)) {
+                continue;
+            }
+            String command = "kustomize build " + shown(overlay);
             Kustomizations.build(overlay, command, kubectl)
                     .ifPresentOrElse(
                             built -> add(built, base.relativize(overlay), false),
-                            () -> skipped.add(new Skipped(
-                                    shown(overlay)
-                                            + " has a kustomization, and kustomize and kubectl are missing or have failed: run "
-                                            + command + ", and preview what it prints",
-                                    Optional.empty())));
+                            () -> notBuilt(overlay, kustomizations.partsOf(overlay), top));
         }
         for (Path chart : charts) {
-            String text = all.stream()
-                    .filter(file -> file.startsWith(chart))
-                    .flatMap(file -> read(shown(file)).stream())
-                    .map(TextFile::text)
-                    .collect(Collectors.joining("\n"));
+            String text = textOf(all.stream().filter(file -> file.startsWith(chart)));
             skipped.add(new Skipped(
                     shown(chart) + " is a Helm chart: " + ManifestFiles.render("preview"),
                     Optional.of(text).filter(any -> !text.contains(Kinds.API_VERSION))));
@@ -100,6 +96,27 @@ String command = "kustomize build " + shown(overlay);
                 read(name).ifPresent(file -> add(file, base.relativize(path.getParent()), false));
             }
         }
+    }
+
+    private void notBuilt(Path overlay, List<Path> parts, Path top) {
+        String why = shown(overlay)
+                + " was not built: its kustomization has a mistake, or there is neither kustomize nor kubectl. To see which, run kustomize build "
+                + shown(overlay) + ". You can also preview what that prints";
+        String text = textOf(parts.stream().filter(part -> part.startsWith(top) && Files.isRegularFile(part)));
+        boolean isOurs = text.contains(Kinds.API_VERSION);
+        if (isOurs && !isOld) {
+            throw new InvalidInputException(why);
+        }
+        boolean isUnrelated = !mayMatter(text)
+                && !text.contains("secretGenerator")
+                && parts.stream().allMatch(part -> part.startsWith(top));
+        skipped.add(new Skipped(why, Optional.of(text).filter(any -> isUnrelated)));
+    }
+
+    private String textOf(Stream<Path> paths) {
+        return paths.flatMap(file -> read(shown(file)).stream())
+                .map(TextFile::text)
+                .collect(Collectors.joining("\n"));
     }
 
     private Optional<TextFile> read(String name) {

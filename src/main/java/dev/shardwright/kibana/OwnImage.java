@@ -107,7 +107,9 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
         return new VersionRule(
                 rule.version(),
                 rule.finding()
-                        .map(why -> asked.isEmpty() && why.message().contains("spec.version")
+                        .map(why -> asked.isEmpty()
+                                        && (why.reason() == KibanaReason.NewerThanCluster
+                                                || why.reason() == KibanaReason.IncompatibleVersion)
                                 ? new KibanaFinding(
                                         why.reason(), found + ", and counts as spec.version: " + why.message())
                                 : why));

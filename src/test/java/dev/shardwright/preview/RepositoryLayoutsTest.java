@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Folders as teams have them for Flux and Argo CD. The real kubectl builds the kustomizations. */
 class RepositoryLayoutsTest {
@@ -45,20 +47,29 @@ class RepositoryLayoutsTest {
         assertThat(preview(3)).contains("search in staging: deleted");
     }
 
-    @Test void anOverlayThatAnotherIncludesIsComparedToo() throws IOException {
-String replicas = "patches: [{target: {kind: ElasticCluster}, patch: '- {op: replace, path: /spec/nodePools/1/replicas, value: 2}'}]";
-both("base/search.yaml", CLUSTER); both("base/kustomization.yaml", "resources: [search.yaml]"); both("staging/kustomization.yaml", OVERLAY);
-both("prod/kustomization.yaml", "resources: [../staging]\n" + replicas);
-write("new/staging/kustomization.yaml", OVERLAY + replicas);
-assertThat(preview(3)).contains("search in staging: 3 of 8 nodes are removed"); }
+    @Test
+    void anOverlayThatAnotherIncludesIsComparedToo() throws IOException {
+        String replicas =
+                "patches: [{target: {kind: ElasticCluster}, patch: '- {op: replace, path: /spec/nodePools/1/replicas, value: 2}'}]";
+        both("base/search.yaml", CLUSTER);
+        both("base/kustomization.yaml", "resources: [search.yaml]");
+        both("staging/kustomization.yaml", OVERLAY);
+        both("prod/kustomization.yaml", "resources: [../staging]\n" + replicas);
+        write("new/staging/kustomization.yaml", OVERLAY + replicas);
+        assertThat(preview(3)).contains("search in staging: 3 of 8 nodes are removed");
+    }
 
-@Test
+    @Test
     void aKustomizationThatIsNotBuiltNamesTheCommand() throws IOException {
         kubectl = folder.resolve("none").toString();
         both("app/kustomization.yaml", "resources: [missing.yaml]");
         assertThat(preview(2)).contains("run kustomize build");
         both("search.yaml", CLUSTER);
+        preview(0);
+        write("new/app/missing.yaml", "a: [");
         assertThat(preview(3)).contains("run kustomize build");
+        write("new/app/missing.yaml", CLUSTER + "  a: [");
+        assertThat(preview(2)).contains("run kustomize build").doesNotContain("deleted");
     }
 
     @Test
@@ -114,6 +125,25 @@ assertThat(preview(3)).contains("search in staging: 3 of 8 nodes are removed"); 
         preview(0);
         write("new/flux.yaml", flux.replace("./a", "./b"));
         assertThat(preview(3)).contains("Kustomization apps can change or remove");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10m, 5m, 0", "tag: v1, tag: v2, 3", "4Gi, 8Gi, 3"})
+    void sourcesAndVariablesOfFluxCount(String old, String next, int exitCode) throws IOException {
+        String flux = """
+                - {apiVersion: v1, kind: ConfigMap, metadata: {name: vars}, data: {HEAP: 4Gi}}
+                - {kind: GitRepository, metadata: {name: git}, spec: {ref: {tag: v1}}}
+                - kind: Kustomization
+                  metadata: {name: apps}
+                  spec:
+                    interval: 10m
+                    sourceRef: {kind: GitRepository, name: git}
+                    patches: [{patch: '- {op: add, path: /spec/nodePools/1/heap, value: ${HEAP}}'}]
+                """;
+        both("search.yaml", CLUSTER);
+        write("old/flux.yaml", flux);
+        write("new/flux.yaml", flux.replace(old, next));
+        assertThat(preview(exitCode)).contains(exitCode == 0 ? "Nothing restarts" : "can change or remove");
     }
 
     private String preview(int exitCode) {

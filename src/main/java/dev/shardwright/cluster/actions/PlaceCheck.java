@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds a running node whose changed pod no host could take. Without the permission to read hosts, it finds none. */
-record PlaceCheck(KubernetesApi api, Observation seen) {
+public record PlaceCheck(KubernetesApi api, Observation seen) {
     private static final String CORRECT =
             "Correct nodePools[].resources, or nodeSelector, affinity or tolerations in the podTemplate";
     private static final String MOVE =
@@ -31,10 +31,10 @@ record PlaceCheck(KubernetesApi api, Observation seen) {
      * @param volume the hosts that reach its volume; empty if all do
      * @param isFinal whether no new host can help
      */
-    record Lack(String message, Optional<NodeSelector> volume, boolean isFinal) {}
+    public record Lack(String message, Optional<NodeSelector> volume, boolean isFinal) {}
 
     /** @param pods those of the nodes that would restart */
-    Optional<Lack> find(PodSpec wanted, List<Pod> pods) {
+    public Optional<Lack> find(PodSpec wanted, List<Pod> pods) {
         try {
             return pods.stream()
                     .filter(pod -> pod.getSpec().getNodeName() != null)

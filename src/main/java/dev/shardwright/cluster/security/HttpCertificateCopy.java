@@ -55,9 +55,8 @@ public record HttpCertificateCopy(
             return new HttpCertificateCopy(
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.of(new Problem(
-                            missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,
-                            what + ": provide a valid certificate there or remove the field")));
+                    Optional.of(Problem.ofSecret(
+                            source, missing, what + ": provide a valid certificate there or remove the field")));
         }
         ConditionReason reason = offeredProblem.get() == SuppliedCertificate.Defect.EXPIRED
                 ? ConditionReason.HttpCertificateExpired

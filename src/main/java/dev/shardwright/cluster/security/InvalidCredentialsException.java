@@ -8,13 +8,19 @@ final class InvalidCredentialsException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final ConditionReason reason;
+    private final String secret;
 
     InvalidCredentialsException(String message) {
         this(ConditionReason.InvalidSpec, message);
     }
 
     InvalidCredentialsException(ConditionReason reason, String message) {
+        this(reason, message, "");
+    }
+
+    InvalidCredentialsException(ConditionReason reason, String message, String secret) {
         super(message);
+        this.secret = secret;
         this.reason = reason;
     }
 
@@ -23,6 +29,6 @@ final class InvalidCredentialsException extends Exception {
     }
 
     Problem problem() {
-        return new Problem(reason, getMessage());
+        return new Problem(reason, getMessage(), secret);
     }
 }

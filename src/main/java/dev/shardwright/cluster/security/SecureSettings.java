@@ -70,17 +70,20 @@ record SecureSettings(
         Optional<Map<String, String>> before = stored.map(SecureSettings::data);
         Map<String, String> merged = new TreeMap<>();
         Map<String, Source> sources = new TreeMap<>();
-        List<String> missing = new ArrayList<>();
+        List<Problem> missing = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         for (SecureSettingsRef ref : cluster.getSpec().secureSettings()) {
             Map<String, String> data =
                     userSecrets.apply(ref.secretName()).map(Secret::getData).orElse(Map.of());
             if (data.isEmpty()) {
                 boolean gone = userSecrets.apply(ref.secretName()).isEmpty();
-                missing.add(FIELD
-                        + (gone
-                                ? "there is no Secret " + ref.secretName() + " in this namespace: create it"
-                                : "Secret " + ref.secretName() + " is empty: add entries to it"));
+                missing.add(Problem.ofSecret(
+                        ref.secretName(),
+                        true,
+                        FIELD
+                                + (gone
+                                        ? "there is no Secret " + ref.secretName() + " in this namespace: create it"
+                                        : "Secret " + ref.secretName() + " is empty: add entries to it")));
                 continue;
             }
             for (SecureSettingsRef.Entry entry : ref.entriesOf(data.keySet())) {
@@ -91,8 +94,10 @@ record SecureSettings(
                         .map(message -> new Problem(ConditionReason.InvalidSpec, source.field() + message))
                         .ifPresent(problems::add);
                 if (!data.containsKey(entry.key())) {
-                    missing.add(
-                            source.field() + "Secret " + ref.secretName() + " has no key " + entry.key() + ": add it");
+                    missing.add(Problem.ofSecret(
+                            ref.secretName(),
+                            true,
+                            source.field() + "Secret " + ref.secretName() + " has no key " + entry.key() + ": add it"));
                     continue;
                 }
                 String corrected = corrected(data.get(entry.key()), earlier);
@@ -117,13 +122,14 @@ record SecureSettings(
                 .forEach(offer);
         boolean unchanged = !problems.isEmpty() || !missing.isEmpty();
         List<Problem> warnings = new ArrayList<>();
-        for (String message : missing) {
+        for (Problem lack : missing) {
+            String message = lack.message();
             if (stored.isPresent()) {
                 warnings.add(new Problem(
                         ConditionReason.SecureSettingsMissing,
                         message + " or remove the entry; until then nodes keep the entries that they have"));
             } else {
-                problems.add(new Problem(ConditionReason.SecretMissing, message + " or remove the entry"));
+                problems.add(Problem.ofSecret(lack.secret(), true, message + " or remove the entry"));
             }
         }
         boolean none = stored.isEmpty() && merged.isEmpty();

@@ -104,17 +104,19 @@ record SpecUsers(
 
     private static UserFile fileIn(String name, Optional<Secret> secret) throws InvalidCredentialsException {
         if (secret.isEmpty()) {
-            throw missing("there is no Secret " + name + " in this namespace: create it or remove the entry");
+            throw missing(name, "there is no Secret " + name + " in this namespace: create it or remove the entry");
         }
         if (Collections.disjoint(
                 Copies.of(secret.get().getData()).keySet(), Set.of(UserFile.USERS, UserFile.USERS_ROLES))) {
-            throw missing("Secret " + name + " has neither the key users nor users_roles: add one or remove the entry");
+            throw missing(
+                    name, "Secret " + name + " has neither the key users nor users_roles: add one or remove the entry");
         }
         return UserFile.parse(name, text(secret, UserFile.USERS), text(secret, UserFile.USERS_ROLES));
     }
 
-    private static InvalidCredentialsException missing(String message) {
-        return new InvalidCredentialsException(ConditionReason.SecretMissing, "spec.auth.userFiles: " + message);
+    private static InvalidCredentialsException missing(String secret, String message) {
+        return new InvalidCredentialsException(
+                ConditionReason.SecretMissing, "spec.auth.userFiles: " + message, secret);
     }
 
     /** The lines that give each user a role, by user. */

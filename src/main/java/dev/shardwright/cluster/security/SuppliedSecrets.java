@@ -41,6 +41,11 @@ public record SuppliedSecrets(ElasticCluster cluster, Function<String, Optional<
                         .toList());
     }
 
+    /** Whether a problem is about an entry that the settings need, and that any Secret can supply. */
+    public boolean isOfMissingEntry(Problem problem) {
+        return AzureKeys.missingAccounts(cluster, Set.of()).contains(problem);
+    }
+
     /** The problems for which the operator does not apply a spec. */
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();

@@ -45,7 +45,7 @@ sealed interface UserAuthority {
             if (!flaw.get().onlyLacksRoot()
                     && current.isPresent()
                     && flaw(current.get(), checks, now).isEmpty()) {
-                return new Invalid(defect, false);
+                return new Invalid(secret.getMetadata().getName(), defect, false);
             }
             return new Valid(
                     authority, Optional.of(new Problem(ConditionReason.CertificateNotVerifiable, FIELD + defect)));
@@ -58,7 +58,7 @@ sealed interface UserAuthority {
     }
 
     /** The user's authority cannot be used. */
-    record Invalid(String defect, boolean missing) implements UserAuthority {
+    record Invalid(String secret, String defect, boolean missing) implements UserAuthority {
         private static final String WAY_OUT = "Provide a valid certificate authority there or remove the field";
 
         /** The warning for a cluster that has certificates already. */
@@ -70,9 +70,7 @@ sealed interface UserAuthority {
 
         /** The problem for a cluster that has no certificates yet. */
         Problem problem() {
-            return new Problem(
-                    missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec,
-                    FIELD + defect + ". " + WAY_OUT);
+            return Problem.ofSecret(secret, missing, FIELD + defect + ". " + WAY_OUT);
         }
     }
 
@@ -84,7 +82,7 @@ sealed interface UserAuthority {
     static UserAuthority of(
             String name, Optional<Secret> secret, List<LeafRequest> requests, CertificateChecks checks, Instant now) {
         if (secret.isEmpty()) {
-            return new Invalid("there is no Secret " + name + " in this namespace", true);
+            return new Invalid(name, "there is no Secret " + name + " in this namespace", true);
         }
         String files = SecretData.text(secret, "ca.key").isPresent() ? "ca." : "tls.";
         Optional<String> key = SecretData.text(secret, files + "key");
@@ -92,11 +90,11 @@ sealed interface UserAuthority {
                 SecretData.text(secret, files + "crt"), key, SecretData.text(secret, "ca.crt"));
         return switch (read) {
             case SuppliedAuthority.Unusable(String defect) ->
-                new Invalid("Secret " + name + ": " + defect.replace("tls.", files), key.isEmpty());
+                new Invalid(name, "Secret " + name + ": " + defect.replace("tls.", files), key.isEmpty());
             case SuppliedAuthority.Usable usable -> {
                 CertificateAuthority authority = usable.with(key.orElseThrow());
                 yield defect(checks.chain(authority), requests, now)
-                        .<UserAuthority>map(defect -> new Invalid("Secret " + name + ": " + defect, false))
+                        .<UserAuthority>map(defect -> new Invalid(name, "Secret " + name + ": " + defect, false))
                         .orElseGet(() -> new Valid(authority, Optional.empty()));
             }
         };

@@ -86,8 +86,7 @@ final class UserManager {
                 warnings.add(new Problem(reason, e.getMessage() + ". Until then the user elastic cannot log in"));
             } else {
                 boolean missing = reason == ConditionReason.ElasticPasswordMissing;
-                problems.add(new Problem(
-                        missing ? ConditionReason.SecretMissing : ConditionReason.InvalidSpec, e.getMessage()));
+                problems.add(Problem.ofSecret(secret, missing, e.getMessage()));
             }
             return RealmLogin.kept(secret, Credentials.ELASTIC_USER, SUPERUSER);
         }

@@ -1,5 +1,6 @@
 package dev.shardwright.preview.check;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
@@ -139,8 +140,9 @@ public final class Previewer {
         List<PreviewFinding> warnings = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
         References.resources(resource).forEach((field, id) -> {
-            boolean reported = report.warnings().stream()
-                    .anyMatch(warning -> warning.message().startsWith(field + ":"));
+            boolean reported = id.kind().equals("ElasticCluster")
+                    && report.warnings().stream()
+                            .anyMatch(warning -> warning.reason().equals(ConnectionReason.ClusterMissing.name()));
             if (resources.get(id).isEmpty() && !refused.contains(id) && !reported) {
                 missing(field, id, warnings, unchecked);
             }

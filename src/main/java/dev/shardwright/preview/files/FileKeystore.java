@@ -36,12 +36,12 @@ record FileKeystore(
 
     /** The keystore that follows a stored one. */
     Keystore after(Optional<Secret> stored, Observation seen, Instant now) {
-        Keystore keystore = new SuppliedSecrets(cluster, this::secretOrStandIn, now)
-                .keystore(stored, needs(stored).keeping(AzureClients.in(seen.statefulSets())), seen.versions());
-        // Other problems are about entries that the settings need, and an unknown Secret can have them.
+        SuppliedSecrets supplied = new SuppliedSecrets(cluster, this::secretOrStandIn, now);
+        Keystore keystore =
+                supplied.keystore(stored, needs(stored).keeping(AzureClients.in(seen.statefulSets())), seen.versions());
+
         List<Problem> certain = keystore.problems().stream()
-                .filter(problem ->
-                        unknownSecrets().isEmpty() || problem.message().startsWith("spec.secureSettings"))
+                .filter(problem -> unknownSecrets().isEmpty() || !supplied.isOfMissingEntry(problem))
                 .toList();
         return new Keystore(keystore.secret(), keystore.generation(), certain);
     }

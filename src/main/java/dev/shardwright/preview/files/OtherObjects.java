@@ -32,15 +32,18 @@ final class OtherObjects {
         for (Manifest other : changed) {
             if (isDeletedNamespace(other, manifest.id().namespace())) {
                 report = manifest.id().kind().equals("ElasticCluster")
-                        ? report.losing(
-                                List.of(new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims")))
+                        ? ResourceReportBuilder.builder(report)
+                                .notes(List.of())
+                                .build()
+                                .losing(List.of(
+                                        new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims")))
                         : report.unknown("what is lost when its Namespace is deleted");
             } else if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
                 report = report.unknown("the values of its placeholders: " + other.id() + " has changed");
             } else if (mayProvide(other, manifest, spec.path("auth"))
                     && before.stream().anyMatch(old -> old.id().equals(other.id()))) {
-                report = report.losing(List.of(
-                        new Loss(Loss.Of.access, "spec.auth: " + other.id() + " has changed, so logins can end")));
+                report = report.losing(List.of(new Loss(
+                        Loss.Of.access, "spec.auth: " + other.id() + " is changed or removed, so logins can end")));
             } else if (mayProvide(other, manifest, ofPods(manifest)) && !isCompared(other, manifest)) {
                 report = report.unknown(
                         "whether pods restart: they do if the changed " + other.id() + " gives them other values");

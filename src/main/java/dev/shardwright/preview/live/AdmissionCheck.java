@@ -7,6 +7,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.actions.Admission;
+import dev.shardwright.cluster.actions.PlaceCheck;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.resources.NodePod;
@@ -14,6 +15,7 @@ import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
 import dev.shardwright.preview.PreviewFinding;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -70,6 +73,23 @@ final class AdmissionCheck {
             }
         }
         return pods;
+    }
+
+    /** The trial holds a change for which a running node has no host. */
+    void checkPlaces(Map<String, PodSpec> pods, KubernetesApi kubernetes) {
+        new TreeMap<>(pods).forEach((pool, wanted) -> {
+            List<Pod> running = forecast.with(Intent.Restart)
+                    .filter(node -> node.pool().equals(pool))
+                    .flatMap(node -> node.view().pod().stream())
+                    .toList();
+            try {
+                new PlaceCheck(kubernetes, forecast.seen())
+                        .find(wanted, running)
+                        .ifPresent(lack -> findings.blocked.add(lack.message()));
+            } catch (KubernetesClientException e) {
+                findings.unchecked.add("whether the changed pods have a host: " + Rejection.message(e));
+            }
+        });
     }
 
     /** A storage class that cannot enlarge volumes refuses a larger claim. */

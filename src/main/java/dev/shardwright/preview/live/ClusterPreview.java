@@ -9,6 +9,7 @@ import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.explain.RestartCauses;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 
 /** Reads all that the operator would observe for one ElasticCluster, and plans its current and its changed spec. */
 final class ClusterPreview {
@@ -123,9 +123,10 @@ final class ClusterPreview {
                         denied.isPresent() || after.files().hiddenSourceOf(name).isPresent())
                 .toList();
         for (String name : unknown) {
-            Pattern aboutIt = Pattern.compile("Secret " + Pattern.quote(name) + "(?![-.\\w])");
-            findings.problems.removeIf(problem -> problem.reason().equals(ConditionReason.SecretMissing.name())
-                    && aboutIt.matcher(problem.message()).find());
+            changed.plan().problems().stream()
+                    .filter(problem -> problem.secret().equals(name))
+                    .forEach(problem -> findings.problems.remove(
+                            new PreviewFinding(problem.reason().name(), problem.message())));
             findings.unchecked.add("the Secret " + name + ": "
                     + denied.orElseGet(() -> after.files().hiddenSourceOf(name).orElseThrow() + " hides its content"));
             if (after.keystoreSecrets().contains(name) && after.files().mayChangeSecret(name) && findings.nodes > 0) {

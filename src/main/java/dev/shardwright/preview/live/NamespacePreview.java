@@ -150,6 +150,7 @@ final class NamespacePreview {
     private void checkAdmission(Forecast forecast, Findings findings) {
         AdmissionCheck admission = new AdmissionCheck(forecast, api, findings);
         Map<String, PodSpec> pods = admission.tryPods(installation.registry());
+        admission.checkPlaces(pods, new ClientKubernetesApi(client));
         admission.tryLargerVolumes();
         admission.checkStorageClasses();
         try {

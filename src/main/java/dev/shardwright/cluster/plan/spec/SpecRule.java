@@ -383,8 +383,9 @@ public enum SpecRule {
         for (SecretRef ref : refs) {
             Optional<Secret> secret = secrets.apply(ref.secretName());
             if (secret.isEmpty()) {
-                problems.add(new Problem(
-                        ConditionReason.SecretMissing,
+                problems.add(Problem.ofSecret(
+                        ref.secretName(),
+                        true,
                         field + ": there is no Secret " + ref.secretName()
                                 + " in this namespace: create it or remove the entry"));
                 continue;
@@ -393,9 +394,8 @@ public enum SpecRule {
                     Optional.ofNullable(secret.get().getData()).orElse(Map.of());
             String missing = keys.stream().filter(k -> !data.containsKey(k)).collect(joining(", "));
             if (!missing.isEmpty()) {
-                problems.add(new Problem(
-                        ConditionReason.SecretMissing,
-                        field + ": Secret " + ref.secretName() + " lacks the key " + missing));
+                problems.add(Problem.ofSecret(
+                        ref.secretName(), true, field + ": Secret " + ref.secretName() + " lacks the key " + missing));
             }
         }
     }
