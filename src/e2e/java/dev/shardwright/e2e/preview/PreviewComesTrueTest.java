@@ -1,4 +1,6 @@
 package dev.shardwright.e2e.preview;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -128,6 +130,8 @@ class PreviewComesTrueTest {
                 metadata: {name: app}
                 spec: {clusterRef: {name: single}, indices: [app-*], rules: {deleteAfter: 9d}, allowDeletionWithoutSnapshot: true}
                 """;
+        namespace.apply(lifecycle.replace("9d", "90y"));
+        new Resources(namespace).await(IndexLifecycle.class, "app", "Ready", "True", "Managing", Cluster.FORMATION);
         assertThat(preview("editor", lifecycle).losses()).flatMap(Loss::names).containsExactly("app-2020.01.01");
         namespace.apply(lifecycle);
         Waiting.until("the deletion", Cluster.FORMATION, cluster::progress, () -> !cluster.elastic()
