@@ -1,10 +1,9 @@
 package dev.shardwright.e2e.preview;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.api.lifecycle.IndexLifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.convert.text.Documents;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Cluster;
@@ -14,6 +13,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.HttpTrace;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Requests;
+import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;

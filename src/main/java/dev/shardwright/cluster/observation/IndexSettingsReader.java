@@ -35,8 +35,7 @@ final class IndexSettingsReader {
         Reply<List<IndexInfo>> answer = api.indices(all);
         if (answer instanceof Reply.Failure<List<IndexInfo>> failure
                 && ServerState.HeapFull.isNamedIn(failure.message())) {
-            // The cluster state is still served, but with mappings. Rules need the settings most for copies without a
-            // node.
+            // The cluster state is still served, but with mappings. Rules need the settings of unassigned copies.
             List<String> needed = shards.all().stream()
                     .filter(copy -> copy.node().isEmpty())
                     .map(ShardCopy::index)

@@ -24,8 +24,7 @@ final class ShutdownRules {
                 || node.shutdown().filter(ShutdownRegistrations::isOurRestart).isPresent()) {
             return Optional.empty();
         }
-        // A registration only saves the copying of shards. The rules before this one have shown that the restart is
-        // safe.
+        // A registration only saves the copying of shards. The earlier rules have shown that the restart is safe.
         if (s.details().shutdowns() instanceof Shutdowns.Refused
                 && node.changes().stream()
                         .anyMatch(change -> OF_MEMORY.matcher(change.path()).find())) {
