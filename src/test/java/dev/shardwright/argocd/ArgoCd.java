@@ -76,7 +76,13 @@ public final class ArgoCd implements AutoCloseable {
                 "{\"stringData\":{\"server.secretkey\":\"for-tests-only\"}}");
 
         // The part of Argo CD that would create the project does not run.
-        kubectl("wait", "--for=condition=Established", "crd/appprojects.argoproj.io", "crd/applications.argoproj.io");
+        // kubectl wait fails for a CRD that has no conditions yet.
+        patiently()
+                .untilAsserted(() -> kubectl(
+                        "wait",
+                        "--for=condition=Established",
+                        "crd/appprojects.argoproj.io",
+                        "crd/applications.argoproj.io"));
         Path project = Files.writeString(folder.resolve("project.yaml"), """
                 apiVersion: argoproj.io/v1alpha1
                 kind: AppProject
