@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** What the controller of ElasticUsers needs to know about running clusters. Each reconcile of a cluster updates it. */
+/** What the controllers of ElasticUsers and ClusterContents need to know about running clusters. Each reconcile of a cluster updates it. */
 public final class Realms {
     private final Map<ResourceID, Realm> realms = new ConcurrentHashMap<>();
     private final Map<ResourceID, Boolean> keysOverdue = new ConcurrentHashMap<>();

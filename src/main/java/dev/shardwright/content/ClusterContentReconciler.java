@@ -48,7 +48,8 @@ public final class ClusterContentReconciler
 
     @Override
     public List<EventSource<?, ClusterContent>> prepareEventSources(EventSourceContext<ClusterContent> context) {
-        references = new KubernetesContentReferences(client, clock, link, context.getPrimaryCache());
+        references =
+                new KubernetesContentReferences(client, clock, link, directory.realms(), context.getPrimaryCache());
         directory.onChange(context.getPrimaryCache(), signal::changed);
         return List.of(signal);
     }

@@ -4,13 +4,13 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.cluster.Realms;
 import dev.shardwright.cluster.StoredRoles;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.kubernetes.Digest;
-import dev.shardwright.kubernetes.Names;
-import dev.shardwright.kubernetes.secrets.SecretData;
 import dev.shardwright.kubernetes.status.EventWriter;
+import dev.shardwright.workflow.NotKnownYetException;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,14 +36,20 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     private final InstantSource clock;
     private final Cache<ClusterContent> contents;
     private final ClusterLink link;
+    private final Realms realms;
     private final EventWriter events;
 
     KubernetesContentReferences(
-            KubernetesClient client, InstantSource clock, ClusterLink link, Cache<ClusterContent> contents) {
+            KubernetesClient client,
+            InstantSource clock,
+            ClusterLink link,
+            Realms realms,
+            Cache<ClusterContent> contents) {
         this.client = client;
         this.clock = clock;
         this.contents = contents;
         this.link = link;
+        this.realms = realms;
         this.events = new EventWriter(client);
     }
 
@@ -96,13 +102,9 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     @Override
     public Set<String> fileRoles(ClusterContent content) {
         return Optional.ofNullable(content.getSpec().clusterRef())
-                .flatMap(cluster -> SecretData.text(
-                        Optional.ofNullable(client.secrets()
-                                .inNamespace(namespace(content))
-                                .withName(Names.fileRealm(cluster.name()))
-                                .get()),
-                        "roles.yml"))
-                .flatMap(StoredRoles::read)
+                .map(cluster -> realms.find(new ResourceID(cluster.name(), namespace(content)))
+                        .orElseThrow(NotKnownYetException::new))
+                .flatMap(realm -> StoredRoles.read(realm.roles()))
                 .map(Map::keySet)
                 .orElse(Set.of());
     }
