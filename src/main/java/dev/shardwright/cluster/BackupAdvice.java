@@ -2,11 +2,11 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import java.time.Duration;
@@ -36,8 +36,7 @@ final class BackupAdvice {
 
     private static Optional<String> aboutDoubt(SnapshotRepository repository, Optional<RestoreFrom> from) {
         boolean isForRecovery = from.filter(wanted -> wanted.names(repository)).isPresent();
-        return Optional.ofNullable(repository.getStatus())
-                .map(SnapshotRepositoryStatus::doubt)
+        return Doubt.in(repository)
                 .filter(doubt -> doubt.awaitsReading()
                         && (isForRecovery || !repository.getSpec().readOnly()))
                 .map(doubt -> "the snapshots of SnapshotRepository "

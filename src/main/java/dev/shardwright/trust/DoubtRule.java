@@ -2,8 +2,6 @@ package dev.shardwright.trust;
 
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.DoubtBuilder;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Instant;
@@ -58,10 +56,6 @@ public final class DoubtRule {
      * @param isWhole whether the Restore has left out no index
      */
     public record Reading(Instant startedAt, Source source, Set<String> indices, boolean isWhole) {}
-
-    public static Optional<Doubt> in(SnapshotRepository repository) {
-        return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::doubt);
-    }
 
     public static Doubt after(Optional<Doubt> before, Damage damage, Storage storage) {
         Optional<Doubt> open = before.filter(Doubt::awaitsReading);

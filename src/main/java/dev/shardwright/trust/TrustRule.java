@@ -54,7 +54,7 @@ public record TrustRule(Level level, String why) {
 
     /** A complete snapshot, by its name in the repository and its start. */
     public static TrustRule of(String name, Optional<Instant> start, SnapshotRepository repository) {
-        return of(name, start, repository, DoubtRule.in(repository));
+        return of(name, start, repository, Doubt.in(repository));
     }
 
     /** The same with a doubt that the status of the repository may not have yet. */

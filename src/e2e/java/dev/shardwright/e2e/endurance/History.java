@@ -27,7 +27,7 @@ final class History implements AutoCloseable {
         USER,
         FAULT,
         NOT_POSSIBLE,
-        CALM
+        WITHOUT_FAULTS
     }
 
     record Sample(Instant at, String value) {}

@@ -68,7 +68,7 @@ final class RoundChecks {
                         footprints.isEmpty()
                                 ? ""
                                 : "the leader has " + footprints.getLast().inWords(),
-                        History.Result.CALM);
+                        History.Result.WITHOUT_FAULTS);
     }
 
     /** Returns what is open when the time is over. Only a state of the cluster that is new counts as progress. */

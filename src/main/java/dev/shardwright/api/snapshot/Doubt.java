@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Optional;
 
 /** The evidence that a storage location has lost data, and what was read from it since. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -51,6 +52,10 @@ public record Doubt(
     public Doubt {
         indices = Copies.of(indices);
         allIndices = Boolean.TRUE.equals(allIndices);
+    }
+
+    public static Optional<Doubt> in(SnapshotRepository repository) {
+        return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::doubt);
     }
 
     /** Whether data that could not be read was not read since. All snapshots are in doubt then, also new ones. */

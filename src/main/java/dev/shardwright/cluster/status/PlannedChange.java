@@ -77,7 +77,7 @@ final class PlannedChange {
                 .map(ready -> ready.plus(RECOVERY));
     }
 
-    /** A node that is no longer in the spec is not missed, but must run until it is its turn to stop. */
+    /** A node that is no longer in the spec does not count as missing, but must run until it is its turn to stop. */
     private static boolean hasLostOldNode(ReconcileResult report) {
         return report.plan().nodes().stream()
                 .filter(node ->

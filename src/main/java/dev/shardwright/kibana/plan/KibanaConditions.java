@@ -51,17 +51,11 @@ public record KibanaConditions(
         if (problem.isPresent()) {
             waits.add(new StalledRule.Wait(problem.get().reason(), problem.get().message(), Urgency.AtOnce));
         }
-        List<Condition> all = new ArrayList<>(StalledRule.with(kibana, now, List.of(ready()), waits));
-        if (kibana.getSpec().paused()) {
-            all.add(
-                    1,
-                    of(
-                            ConditionType.Reconciling,
-                            "False",
-                            ConditionReason.Paused,
-                            "spec.paused is true: the operator changes nothing"));
-        }
-        return StalledRule.withBoth(kibana, now, all);
+        List<Condition> all = StalledRule.with(kibana, now, List.of(ready()), waits);
+        return kibana.getSpec().paused()
+                ? StalledRule.withBoth(
+                        kibana, now, all, ConditionReason.Paused, "spec.paused is true: the operator changes nothing")
+                : StalledRule.withBoth(kibana, now, all);
     }
 
     /** The value for status.waitingSince; null if nothing is in progress. */

@@ -74,12 +74,19 @@ public final class StalledRule {
     /** Adds Reconciling and Stalled as False if they are missing. It is for the kinds that always have both. */
     public static List<Condition> withBoth(
             CustomResource<?, ? extends HasConditions> resource, Instant now, List<Condition> conditions) {
+        return withBoth(resource, now, conditions, ConditionReason.Done, "no change is in progress");
+    }
+
+    /** The same, with the reason why nothing is in progress. */
+    public static List<Condition> withBoth(
+            CustomResource<?, ? extends HasConditions> resource,
+            Instant now,
+            List<Condition> conditions,
+            Reason idle,
+            String message) {
         List<Condition> all = new ArrayList<>(conditions);
         if (Conditions.find(all, RECONCILING).isEmpty()) {
-            all.add(
-                    1,
-                    Conditions.of(
-                            resource, now, RECONCILING, "False", ConditionReason.Done, "no change is in progress"));
+            all.add(1, Conditions.of(resource, now, RECONCILING, "False", idle, message));
         }
         if (Conditions.find(all, STALLED).isEmpty()) {
             all.add(Conditions.of(

@@ -20,7 +20,7 @@ record DoubtCheck(
 
     /** The file of a listed snapshot is missing. Deleting that snapshot would hide that files disappear. */
     void unreadable(String snapshot, String cause) {
-        Optional<Doubt> before = DoubtRule.in(run.resource());
+        Optional<Doubt> before = Doubt.in(run.resource());
         if (before.filter(Doubt::awaitsReading).isEmpty()) {
             DoubtRule.Damage damage = new DoubtRule.Damage(
                     Names.withKind(run.resource()),
@@ -43,7 +43,7 @@ record DoubtCheck(
         SnapshotRepository repository = run.resource();
         Predicate<Doubt> isAboutStorage = doubt -> storage.isSubjectOf(doubt, read.isEmpty());
 
-        return DoubtRule.in(repository)
+        return Doubt.in(repository)
                 .filter(isAboutStorage)
                 .or(() -> read.isEmpty() ? Optional.empty() : new DoubtMarks(cluster).find(isAboutStorage))
                 .map(doubt -> doubt.toBuilder()

@@ -6,7 +6,6 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
-import dev.shardwright.trust.DoubtRule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public record DoubtMarks(TargetCluster cluster) {
 
     /** The doubt about a repository with snapshots, also if it has not been checked since a restore brought the copy back. */
     public Optional<Doubt> about(SnapshotRepository repository) {
-        return DoubtRule.in(repository)
+        return Doubt.in(repository)
                 .or(() -> find(doubt -> Evidence.storage(repository).isSubjectOf(doubt, false)));
     }
 

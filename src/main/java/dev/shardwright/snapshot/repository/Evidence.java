@@ -24,7 +24,7 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
 
     public void add(DoubtRule.Damage damage) {
         for (SnapshotRepository repository : affected()) {
-            Doubt doubt = DoubtRule.after(DoubtRule.in(repository), damage, storage(repository));
+            Doubt doubt = DoubtRule.after(Doubt.in(repository), damage, storage(repository));
             write(repository, status -> status.doubt(doubt).checkRequestedBy(damage.by()));
         }
     }
@@ -32,7 +32,7 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
     /** @param reading is called only if there is a doubt */
     public void add(Supplier<Optional<DoubtRule.Reading>> reading) {
         for (SnapshotRepository repository : affected()) {
-            DoubtRule.in(repository)
+            Doubt.in(repository)
                     .filter(Doubt::awaitsReading)
                     .flatMap(doubt -> reading.get().map(read -> DoubtRule.after(doubt, read)))
                     .ifPresent(doubt -> write(repository, status -> status.doubt(doubt)));
@@ -77,8 +77,7 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
 
     /** Whether a change of the status is new evidence, which the workflow of the repository must see. */
     static boolean hasChanged(SnapshotRepository after, SnapshotRepository before) {
-        return !DoubtRule.in(after).equals(DoubtRule.in(before))
-                || (isCheckRequested(after) && !isCheckRequested(before));
+        return !Doubt.in(after).equals(Doubt.in(before)) || (isCheckRequested(after) && !isCheckRequested(before));
     }
 
     static boolean isCheckRequested(SnapshotRepository repository) {

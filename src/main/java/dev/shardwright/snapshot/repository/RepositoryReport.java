@@ -13,7 +13,6 @@ import dev.shardwright.elasticsearch.target.BaseUrl;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
-import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -162,7 +161,7 @@ record RepositoryReport(
         String text = message.replace(SECOND_WRITER, "")
                 + (ready.equals("True") && resource.getSpec().allowSecondWriter() ? SECOND_WRITER : "");
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
-                .conditions(conditions(ready, reason, text, DoubtRule.in(resource)))
+                .conditions(conditions(ready, reason, text, Doubt.in(resource)))
                 .build();
     }
 

@@ -24,7 +24,6 @@ import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.snapshot.steps.Marks;
-import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.NotKnownYetException;
 import dev.shardwright.workflow.WaitingException;
@@ -180,7 +179,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     private void copyDoubt() {
-        Optional<Doubt> doubt = DoubtRule.in(run.resource());
+        Optional<Doubt> doubt = Doubt.in(run.resource());
         try {
             if (!doubt.equals(memory.marked)) {
                 doubt.ifPresent(new DoubtMarks(cluster)::write);

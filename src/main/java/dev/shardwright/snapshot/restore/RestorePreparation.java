@@ -19,7 +19,6 @@ import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.repository.DoubtMarks;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
-import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.trust.TrustRule;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.NotKnownYetException;
@@ -173,9 +172,8 @@ record RestorePreparation(
         Set<String> replaced = new TreeSet<>(result.record().inTheWay().keySet());
         boolean risksData = !replaced.isEmpty() && run.resource().purpose() != RestorePurpose.MIGRATION;
         SnapshotRepository repository = repository();
-        Optional<Doubt> known = risksData
-                ? new DoubtMarks(cluster(result.record().place())).about(repository)
-                : DoubtRule.in(repository);
+        Optional<Doubt> known =
+                risksData ? new DoubtMarks(cluster(result.record().place())).about(repository) : Doubt.in(repository);
         Optional<TrustRule> doubt = facts.snapshot()
                 .map(info -> TrustRule.of(info.name(), info.start(), repository, known))
                 .filter(TrustRule::isInDoubt);

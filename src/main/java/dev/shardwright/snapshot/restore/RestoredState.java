@@ -34,18 +34,14 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
 
     /** Whether the system indices were restored. Elasticsearch replaces all of them in one step, with new UUIDs. */
     boolean hasSystemIndices() {
-        List<String> all = record.coverage().system();
-        if (all.isEmpty()) {
-            return false;
-        }
-        List<String> replaced = replaced(all);
+        List<String> replaced = replacedSystemIndices();
         if (replaced.isEmpty()) {
             return false;
         }
         if (comeFromSnapshot(replaced)) {
             return true;
         }
-        if (replaced.size() < all.size()) {
+        if (replaced.size() < record.coverage().system().size()) {
             return false;
         }
         throw new FailedException(
@@ -58,9 +54,13 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
 
     /** Whether Elasticsearch says that a system index was restored from this snapshot since the check. */
     boolean showsRestoredSystemIndex() {
-        List<String> all = record.coverage().system();
-        List<String> replaced = all.isEmpty() ? all : replaced(all);
+        List<String> replaced = replacedSystemIndices();
         return !replaced.isEmpty() && comeFromSnapshot(replaced);
+    }
+
+    private List<String> replacedSystemIndices() {
+        List<String> all = record.coverage().system();
+        return all.isEmpty() ? all : replaced(all);
     }
 
     private boolean comeFromSnapshot(List<String> indices) {

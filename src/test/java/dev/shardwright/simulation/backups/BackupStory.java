@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.backups;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -13,7 +14,6 @@ import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.backup.SnapshotTurns;
 import dev.shardwright.snapshot.restore.RestoreTurns;
 import dev.shardwright.snapshot.schedule.ScheduleTurns;
-import dev.shardwright.trust.DoubtRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ final class BackupStory {
             turn.run();
             cluster.clock.advance(Duration.ofMinutes(1).dividedBy(turns.size()));
         }
-        wasInDoubt |= DoubtRule.in(namespace.repository.resource).isPresent();
+        wasInDoubt |= Doubt.in(namespace.repository.resource).isPresent();
     }
 
     private void incident() {
