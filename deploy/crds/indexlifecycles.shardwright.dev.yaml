@@ -375,6 +375,11 @@ spec:
                     startedAt:
                       description: When it started (RFC 3339).
                       type: string
+                    unansweredAt:
+                      description: "For Optimize: when the request for the merge was\
+                        \ sent, or ended without an answer (RFC 3339). Absent after\
+                        \ an answer."
+                      type: string
                     uuid:
                       description: UUID of the index.
                       type: string

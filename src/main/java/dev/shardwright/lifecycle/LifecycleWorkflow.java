@@ -72,9 +72,6 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     private static final Set<Reason> OF_ONE_CHANGE =
             Set.of(ConnectionReason.Refused, ConnectionReason.UnexpectedAnswer);
 
-    /** A key among the failures that is not that of a step. */
-    private static final String UNANSWERED_MERGE = "unanswered merge";
-
     private final WorkflowRun<IndexLifecycle, IndexLifecycleStatus> run;
     private final LifecycleReferences references;
     private final TargetCluster cluster;
@@ -261,22 +258,25 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             failed(step, LifecycleReason.ChangeFailed, obstacle.get(), RETRY);
             return;
         }
-        run.write(report().starting(plan, started(step, step.action().name())));
+        IndexStep started = started(step, step.action().name());
+        run.write(report().starting(plan, started));
         if (!IndexFacts.isBlocked(index)) {
             cluster.require(api -> api.blockWrites(index.name()));
         }
-        cluster.require(api -> continuing(recordIfUnanswered(api.merge(index.name()))));
+        merge(started, plan);
         // An index with one segment in each shard is not planned again, so it never shows this.
         failed(step, LifecycleReason.ChangeFailed, "it was merged, and a shard still has several segments", NEXT_MERGE);
     }
 
     /** A request without an answer can still arrive, and its merge would then run beside the next one. */
-    private Reply<Outcome<Done>> recordIfUnanswered(Reply<Outcome<Done>> merge) {
-        if (merge instanceof Reply.Failure<Outcome<Done>> failure) {
-            Instant until = run.now().plus(LATE);
-            failures.put(UNANSWERED_MERGE, new Failure(LifecycleReason.ChangeFailed, failure.message(), until));
-        }
-        return merge;
+    private void merge(IndexStep step, LifecyclePlan plan) {
+        run.write(report().starting(plan, step.withUnansweredAt(Timestamps.text(run.now()))));
+        cluster.require(api -> {
+            Reply<Outcome<Done>> reply = api.merge(step.index());
+            String unansweredAt = reply.asOptional().isPresent() ? null : Timestamps.text(run.now());
+            run.write(report().starting(plan, step.withUnansweredAt(unansweredAt)));
+            return continuing(reply);
+        });
     }
 
     /** A merge can take longer than a request. */
@@ -332,7 +332,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     }
 
     private IndexStep started(Step step, String action) {
-        return new IndexStep(action, step.index().name(), step.index().uuid(), Timestamps.text(run.now()), null, null);
+        return new IndexStep(
+                action, step.index().name(), step.index().uuid(), Timestamps.text(run.now()), null, null, null);
     }
 
     private IndexStep deletion(Step step, Optional<Counted> documents) {
@@ -344,7 +345,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 documents
                         .map(counted -> ((Counted.Of) counted).count().documents())
                         .orElse(null),
-                step.requiredSnapshot().map(SnapshotLookup.Found::name).orElse(null));
+                step.requiredSnapshot().map(SnapshotLookup.Found::name).orElse(null),
+                null);
     }
 
     /** The change in the status, if it is of this kind. */
@@ -356,7 +358,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     /** Whether the merge of an index is still in progress. Searches use the merged segments only after a refresh. */
     private boolean isMerging(IndexStep step) {
-        boolean merging = failures.containsKey(UNANSWERED_MERGE) || cluster.ask(DataApi::isMerging);
+        boolean merging = mayStillArrive(step.unansweredAt()) || cluster.ask(DataApi::isMerging);
         if (!merging) {
             Outcome<Done> unused = cluster.ask(api -> api.refresh(List.of(step.index())));
         }
@@ -378,7 +380,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             finishDeletion();
             return false;
         }
-        return Timestamps.parse(deletion.get().startedAt())
+        return mayStillArrive(deletion.get().startedAt());
+    }
+
+    private boolean mayStillArrive(String requestedAt) {
+        return Timestamps.parse(requestedAt)
                 .filter(start -> run.now().isBefore(start.plus(LATE)))
                 .isPresent();
     }

@@ -8,6 +8,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -157,5 +158,31 @@ class LifecycleDisturbanceTest {
 
         assertThat(world.status().deleted()).extracting(DeletedIndex::index).containsExactly(index.name);
         assertThat(world.events).hasSize(1);
+    }
+
+    @Test
+    void aMergeThatArrivesAfterARestartRunsAlone() {
+        LifecycleWorld world = new LifecycleWorld(LifecycleWorld.ALL_RULES);
+        world.cluster.mergeDuration = Duration.ofHours(1);
+        FakeIndex first = world.add("app-2026.04.27", 3);
+        FakeIndex second = world.add("app-2026.04.28", 3);
+        List<Boolean> wasMerging = new ArrayList<>();
+        Function<Receiver, RequestOutcome> others = world.operator.outcomes;
+        world.operator.outcomes = receiver -> {
+            if (!world.operator.request.equals("merge") || world.operator.kills() > 0) {
+                return others.apply(receiver);
+            }
+            world.clock.after(15_000, () -> {
+                wasMerging.add(world.cluster.isMerging().asOptional().orElseThrow());
+                var unused = world.cluster.merge(first.name);
+            });
+            world.operator.kill();
+            return RequestOutcome.KilledBefore;
+        };
+
+        world.runFor(LONG);
+
+        assertThat(wasMerging).containsExactly(false);
+        assertThat(List.of(first.segments, second.segments)).containsOnly(1);
     }
 }

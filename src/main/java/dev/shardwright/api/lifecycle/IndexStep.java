@@ -19,4 +19,13 @@ public record IndexStep(
         Long documents,
 
         @JsonPropertyDescription("For Delete: the Snapshot that has these documents.")
-        String snapshot) {}
+        String snapshot,
+
+        @JsonPropertyDescription(
+                "For Optimize: when the request for the merge was sent, or ended without an answer (RFC 3339). Absent after an answer.")
+        String unansweredAt) {
+
+    public IndexStep withUnansweredAt(String time) {
+        return new IndexStep(action, index, uuid, startedAt, documents, snapshot, time);
+    }
+}
