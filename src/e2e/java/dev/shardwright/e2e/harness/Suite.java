@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.harness;
 
+import java.time.Duration;
+
 /** One run of the end-to-end tests. It decides which classes may run at the same time. */
 final class Suite implements AutoCloseable {
     private static final String INSTALLED = "the installed operator";
@@ -8,6 +10,12 @@ final class Suite implements AutoCloseable {
     private final TestEnvironment environment = new TestEnvironment();
     private final NodeStarts starts = new NodeStarts();
     private final Turns<String> turns = new Turns<>(INSTALLED, this::prepare);
+
+    /** The load of this machine says nothing about another Kubernetes. */
+    private final ClassAdmission admission = new ClassAdmission(
+            LocalKubernetes.isTarget() ? Runtime.getRuntime().availableProcessors() : Integer.MAX_VALUE,
+            Duration.ofSeconds(15),
+            ProcessorTimes::read);
 
     /** Deletes old test namespaces only on the local Kubernetes, where all runs are processes of this machine. */
     Suite() {
@@ -44,10 +52,12 @@ final class Suite implements AutoCloseable {
     /** Waits for the turn of this class. The caller must close the result. */
     ClassRun enter(Class<?> test) throws InterruptedException {
         turns.enter(group(test));
+        admission.enter();
         return new ClassRun(this);
     }
 
     void leave() {
+        admission.leave();
         turns.leave();
     }
 
