@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.Samples;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
@@ -38,6 +39,10 @@ class SamplesBecomeReadyTest {
     @DisplayName("samples:")
     void reachesReady(String file, TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("sample");
+        Path backups = Path.of(file).resolveSibling("backups.yaml");
+        if (Files.exists(SAMPLES.resolve(backups))) {
+            applyWithOwnBucket(Samples.read(backups.toString()), namespace);
+        }
         // A user who has tried the sample has its namespace, which the test must not change or delete.
         List<HasMetadata> items = namespace.apply(Samples.read(file).replace("search-restricted", namespace.name()));
 
@@ -50,6 +55,16 @@ class SamplesBecomeReadyTest {
         clusters.forEach(
                 c -> assertThat(c.elastic().nodes()).hasSameSizeAs(c.pods()).isNotEmpty());
         namespace.close();
+    }
+
+    /** A cluster with restoreFrom serves only after it has read its repository. */
+    private static void applyWithOwnBucket(String backups, TestNamespace namespace) {
+        S3Server server = S3Server.deploy(namespace).bucket("my-backups");
+        String storage = "\n  s3:\n";
+        assertThat(backups).contains(storage);
+        namespace.apply(server.keys().credentials("backup-keys"));
+        namespace.apply(backups.replace(
+                storage, storage + "    endpoint: " + server.endpoint() + "\n    pathStyleAccess: true\n"));
     }
 
     static Stream<String> files() throws IOException {
