@@ -30,9 +30,19 @@ public final class TargetCluster {
     /** The cluster may have been deleted, or may have another address, since the request started to wait. */
     private <T> T answer(Function<DataApi, Reply<T>> request) {
         ClusterEndpoint endpoint = endpoint();
-        return switch (request.apply(clusters.connection(endpoint))) {
+        return answered(request.apply(clusters.connection(endpoint)), () -> endpoint);
+    }
+
+    /** The answer in a reply that the caller has already. If there is none, the workflow must wait. */
+    public <T> T answered(Reply<T> reply) {
+        return answered(reply, this::endpoint);
+    }
+
+    private static <T> T answered(Reply<T> reply, Supplier<ClusterEndpoint> endpoint) {
+        return switch (reply) {
             case Reply.Answer<T>(var value) -> value;
-            case Reply.Failure<T> failure -> throw waiting(endpoint, reason(failure.problem()), failure.message());
+            case Reply.Failure<T> failure ->
+                throw waiting(endpoint.get(), reason(failure.problem()), failure.message());
         };
     }
 

@@ -263,20 +263,25 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         if (!IndexFacts.isBlocked(index)) {
             cluster.require(api -> api.blockWrites(index.name()));
         }
-        merge(started, plan);
-        // An index with one segment in each shard is not planned again, so it never shows this.
-        failed(step, LifecycleReason.ChangeFailed, "it was merged, and a shard still has several segments", NEXT_MERGE);
+        merge(step, started, plan);
     }
 
     /** A request without an answer can still arrive, and its merge would then run beside the next one. */
-    private void merge(IndexStep step, LifecyclePlan plan) {
-        run.write(report().starting(plan, step.withUnansweredAt(Timestamps.text(run.now()))));
-        cluster.require(api -> {
-            Reply<Outcome<Done>> reply = api.merge(step.index());
+    private void merge(Step step, IndexStep started, LifecyclePlan plan) {
+        run.write(report().starting(plan, started.withUnansweredAt(Timestamps.text(run.now()))));
+        Reply<Outcome<Done>> reply = cluster.ask(api -> Reply.answer(api.merge(started.index())));
+        try {
+            TargetCluster.accepted(cluster.answered(continuing(reply)));
+            // An index with one segment in each shard is not planned again, so it never shows this.
+            failed(
+                    step,
+                    LifecycleReason.ChangeFailed,
+                    "it was merged, and a shard still has several segments",
+                    NEXT_MERGE);
+        } finally {
             String unansweredAt = reply.asOptional().isPresent() ? null : Timestamps.text(run.now());
-            run.write(report().starting(plan, step.withUnansweredAt(unansweredAt)));
-            return continuing(reply);
-        });
+            run.write(report().starting(plan, started.withUnansweredAt(unansweredAt)));
+        }
     }
 
     /** A merge can take longer than a request. */

@@ -185,4 +185,26 @@ class LifecycleDisturbanceTest {
         assertThat(wasMerging).containsExactly(false);
         assertThat(List.of(first.segments, second.segments)).containsOnly(1);
     }
+
+    @Test
+    void aFailedStatusWriteDoesNotRepeatAMerge() {
+        LifecycleWorld world = new LifecycleWorld(LifecycleWorld.ALL_RULES);
+        world.cluster.mergeDuration = Duration.ofSeconds(1);
+        FakeIndex index = world.add("app-2026.04.27", 3);
+        List<String> requests = new ArrayList<>();
+        Function<Receiver, RequestOutcome> others = world.operator.outcomes;
+        world.operator.outcomes = receiver -> {
+            boolean followsMerge = !requests.isEmpty() && requests.getLast().equals("merge");
+            requests.add(world.operator.request);
+            if (!followsMerge) {
+                return others.apply(receiver);
+            }
+            world.clock.after(1_001, () -> index.segments = 2);
+            return RequestOutcome.LostBefore;
+        };
+
+        world.runFor(Duration.ofHours(1));
+
+        assertThat(requests).containsOnlyOnce("merge");
+    }
 }
