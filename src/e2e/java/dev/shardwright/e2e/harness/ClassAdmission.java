@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class ClassAdmission {
     private static final double ENOUGH_FREE = 0.3;
 
-    private final int always;
+    private final int minimumRunning;
     private final Duration period;
     private final Supplier<ProcessorTimes> times;
     private final Lock queue = new ReentrantLock(true);
@@ -22,11 +22,11 @@ public final class ClassAdmission {
     private int running;
 
     /**
-     * @param always this many classes run with any load
+     * @param minimumRunning this many classes run with any load
      * @param period the time over which the load is measured
      */
-    public ClassAdmission(int always, Duration period, Supplier<ProcessorTimes> times) {
-        this.always = always;
+    public ClassAdmission(int minimumRunning, Duration period, Supplier<ProcessorTimes> times) {
+        this.minimumRunning = minimumRunning;
         this.period = period;
         this.times = times;
     }
@@ -36,7 +36,7 @@ public final class ClassAdmission {
         queue.lockInterruptibly();
         try {
             running -= ended.drainPermits();
-            while (running >= always) {
+            while (running >= minimumRunning) {
                 ProcessorTimes before = times.get();
                 if (ended.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS)) {
                     running--;
