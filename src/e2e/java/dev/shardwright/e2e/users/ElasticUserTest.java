@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -81,6 +82,7 @@ class ElasticUserTest {
         everythingIsReplaced();
         applications.forEach(application -> application.assertWritesWith(2));
         anotherNamespaceNeedsAGrant(namespaces.open("tenant-" + major));
+        new Permissions(operator, home).grant("adopt-orphans");
         aUserThatComesBackKeepsItsPassword();
         deletionEndsAllAccess();
     }
