@@ -17,6 +17,8 @@ cluster_up() {
     local)
       # Builds the Elasticsearch images with their official names. They are built once and cached.
       choose_elasticsearch "$1" "${2:-elasticsearch}"
+      # The cache also has the versions that single tests load themselves. Each would cost time and disk on all nodes.
+      [ "$1" != each-major ] || export PRELOAD="pause elasticsearch-${ELASTICSEARCH_VERSIONS// / elasticsearch-}"
       step "starting the local Kubernetes (dev/cluster up)"
       "$DEV/cluster" up
       KUBECONFIG=$("$DEV/cluster" kubeconfig)
