@@ -18,12 +18,11 @@ class BackupSimulationTest {
 
     @Test
     void nothingIsDeletedAgainstEvidenceAndNoCopyStays() {
-        long inDoubt = 0;
-        for (long seed = FIRST; seed < FIRST + STORIES; seed++) {
-            BackupStory story = new BackupStory(seed, true);
-            assertThat(story.simulate()).as("story %d", seed).isEmpty();
-            inDoubt += story.wasInDoubt() ? 1 : 0;
-        }
+        long inDoubt = LongStream.range(FIRST, FIRST + STORIES)
+                .parallel()
+                .mapToObj(BackupSimulationTest::simulateAndCheck)
+                .filter(BackupStory::wasInDoubt)
+                .count();
         assertThat(inDoubt).as("stories in which damage was found").isGreaterThanOrEqualTo(STORIES / 2);
     }
 
@@ -35,5 +34,11 @@ class BackupSimulationTest {
                         .filter(violation -> violation.endsWith(BackupGuarantees.LOST))
                         .findFirst())
                 .isPresent();
+    }
+
+    private static BackupStory simulateAndCheck(long seed) {
+        BackupStory story = new BackupStory(seed, true);
+        assertThat(story.simulate()).as("story %d", seed).isEmpty();
+        return story;
     }
 }
