@@ -17,11 +17,15 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +121,39 @@ class TrialApiServerTest extends OperatorTest {
         assertThat(trialPod()).isNull();
         update("es", spec("6Gi", ""));
         awaitTrialPod();
+    }
+
+    @Test
+    void refusalOfARevertedChangeIsCheckedBeforeItIsReportedAgain() {
+        String withClaim =
+                spec("4Gi", "podTemplate: {spec: {volumes: [{name: own, persistentVolumeClaim: {claimName: own}}]}}");
+        // The second time, the cause is still there.
+        for (int i = 0; i < 2; i++) {
+            update("es", withClaim);
+            awaitFailure("persistentvolumeclaim \"own\" not found");
+            update("es", spec("4Gi", ""));
+            patiently().until(() -> live("es").getStatus().trials().isEmpty());
+        }
+        keepClaim("own", Map.of());
+        List<TrialStatus.State> reported = new CopyOnWriteArrayList<>();
+        Watcher<ElasticCluster> recorder = new Watcher<>() {
+            @Override
+            public void eventReceived(Action action, ElasticCluster cluster) {
+                cluster.getStatus().trials().forEach(trial -> reported.add(trial.state()));
+            }
+
+            @Override
+            public void onClose(WatcherException cause) {}
+        };
+        Watch watch =
+                client.resources(ElasticCluster.class).inNamespace(namespace).watch(recorder);
+
+        try (watch) {
+            update("es", withClaim);
+            patiently().until(() -> reported.contains(TrialStatus.State.Skipped));
+        }
+
+        assertThat(reported).doesNotContain(TrialStatus.State.Failed);
     }
 
     @Test

@@ -42,8 +42,12 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
 
     /** What to do next for a trial. Each step has the record that the StatefulSet gets or that it starts from. */
     public sealed interface Step {
-        /** Checks that Kubernetes admits the nodes, and then creates the trial pod if one is needed. */
-        public record Start(TrialRecord before, boolean needsPod, Instant at) implements Step {}
+        /**
+         * Checks that Kubernetes admits the nodes, and then creates the trial pod if one is needed.
+         *
+         * @param isFirst whether this template has no stored result
+         */
+        public record Start(TrialRecord before, boolean needsPod, boolean isFirst, Instant at) implements Step {}
 
         /** Creates a trial pod from the template that the StatefulSet has. */
         public record Control(TrialRecord before) implements Step {}
@@ -80,8 +84,7 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
     /** The pools whose first trial of this template is about to start. */
     public List<NodePool> starting() {
         return in(State.Running).stream()
-                .filter(trial ->
-                        trial.step().filter(Step.Start.class::isInstance).isPresent())
+                .filter(trial -> trial.step().orElse(null) instanceof Step.Start start && start.isFirst())
                 .map(Trial::pool)
                 .toList();
     }

@@ -232,8 +232,8 @@ public final class TrialPlanner {
         boolean needsPod = !onlyRestartIsTriggered();
         Optional<Step> start = nameIsTaken || set.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Step.Start(withRunningRevisions(), needsPod, now));
-        if (result.isEmpty()) {
+                : Optional.of(new Step.Start(withRunningRevisions(), needsPod, result.isEmpty(), now));
+        if (result.isEmpty() || isRefusalOfEarlierAttempt(result.get())) {
             String message = nameIsTaken
                     ? "the earlier trial pod " + podName() + " is being deleted"
                     : "the operator checks that Kubernetes admits the changed pods";
@@ -242,6 +242,17 @@ public final class TrialPlanner {
         boolean isDue = result.get().pod().isEmpty()
                 || !now.isBefore(result.get().time().plus(REPEATED));
         return trial(result.get(), isDue ? start : Optional.of(new Step.Reconsider(record)));
+    }
+
+    /**
+     * A refusal stays stored after a revert, and its cause may be gone when the change comes again. It is reported only
+     * after a new check.
+     */
+    private boolean isRefusalOfEarlierAttempt(Result last) {
+        return last.pod().isEmpty()
+                && cluster.getStatus() != null
+                && cluster.getStatus().trials().stream()
+                        .noneMatch(reported -> pool.name().equals(reported.pool()));
     }
 
     private Trial trial(Result last, Optional<Step> step) {
