@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.Repeatedly;
 import dev.shardwright.e2e.harness.StoredLines;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,13 +28,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Sends lines from many sources while the programs of the stack are killed and Elasticsearch is stopped. */
 @EndToEnd
 @Disturbs(Disturbance.HOSTS)
+@Isolated("its programs and their restarts fill two processors")
 @DisplayName("Log stack")
 @Tag("full")
 class LogPipelineTest {
@@ -46,6 +50,12 @@ class LogPipelineTest {
 
     private final long seed = Long.getLong("e2e.seed", System.nanoTime());
     private final Random random = new Random(seed);
+
+    /**
+     * The Elasticsearch nodes that were killed during the current fault. Each is killed only once: if nodes are killed
+     * as fast as the machine starts them, the operator may never stop one for the upgrade.
+     */
+    private final Set<String> killedNodes = ConcurrentHashMap.newKeySet();
 
     @Test
     @DisplayName("log stack: every accepted line is stored exactly once, whichever component fails")
@@ -81,7 +91,10 @@ class LogPipelineTest {
                 shuffled(() -> faults.kafkaOutage(Duration.ofSeconds(60)), () -> faults.logRotatedUnread(console));
         try (Repeatedly kills = Repeatedly.every("killer", BETWEEN_KILLS, () -> killOne(stack))) {
             CompletableFuture<Void> others = CompletableFuture.runAsync(() -> before.forEach(Runnable::run));
-            elasticsearch.forEach(Runnable::run);
+            for (Runnable fault : elasticsearch) {
+                fault.run();
+                killedNodes.clear();
+            }
             others.join();
             assertThat(kills.times()).isPositive();
         }
@@ -112,9 +125,15 @@ class LogPipelineTest {
     }
 
     private void killOne(LogStack stack) {
-        List<Pod> pods = stack.pods();
+        List<Pod> pods = stack.pods().stream()
+                .filter(pod -> !killedNodes.contains(pod.getMetadata().getName()))
+                .toList();
         if (!pods.isEmpty()) {
-            stack.kill(pods.get(random.nextInt(pods.size())));
+            Pod pod = pods.get(random.nextInt(pods.size()));
+            stack.kill(pod);
+            if (pod.getMetadata().getLabels().containsKey(Labels.POOL)) {
+                killedNodes.add(pod.getMetadata().getName());
+            }
         }
     }
 
