@@ -24,7 +24,11 @@ IGNORED_VARIABLES = {
 }  # fmt: skip
 
 # If this program is killed, the kernel sends HUP. Otherwise the check would go on beside the next make verify.
-END_WITH_PARENT = 'trap "kill 0" HUP; env --default-signal=INT,QUIT bash -c "$1" & wait $!'
+# Under nohup HUP is ignored, and bash cannot trap it until env has reset it.
+END_WITH_PARENT = [
+    "env", "--default-signal=HUP", "setpriv", "--pdeathsig", "HUP",
+    "bash", "-c", 'trap "kill 0" HUP; env --default-signal=INT,QUIT bash -c "$1" & wait $!', "bash",
+]  # fmt: skip
 
 
 def git(*arguments: str | Path) -> str:
@@ -82,7 +86,7 @@ def execute(command: str, clone: Path, log: Path, **variables: str) -> str | Non
     environment = {key: value for key, value in os.environ.items() if key not in IGNORED_VARIABLES} | variables
     with log.open("a") as output:
         process = subprocess.Popen(
-            ["setpriv", "--pdeathsig", "HUP", "bash", "-c", END_WITH_PARENT, "bash", command],
+            [*END_WITH_PARENT, command],
             cwd=clone,
             env=environment,
             stdin=subprocess.DEVNULL,

@@ -85,11 +85,12 @@ class VerifyTest {
         assertThat(ran()).containsExactly("BTest");
     }
 
-    @Test
-    void aCheckEndsWithAKilledRun() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"env", "nohup"})
+    void aCheckEndsWithAKilledRun(String launcher) throws Exception {
         scripts.set("KILLS", "ATest");
 
-        assertThat(verify("").code()).isNotZero();
+        assertThat(verify(launcher, "").code()).isNotZero();
         assertThat(inProject("test -e ../check; flock --wait 20 ../check true").code())
                 .isZero();
     }
@@ -136,7 +137,11 @@ class VerifyTest {
     }
 
     private Result verify(String options) throws Exception {
-        return inProject("echo $$ >../pid; exec python3 -B '" + PROGRAM + "' " + options);
+        return verify("env", options);
+    }
+
+    private Result verify(String launcher, String options) throws Exception {
+        return inProject("echo $$ >../pid; exec " + launcher + " python3 -B '" + PROGRAM + "' " + options);
     }
 
     private void commit() throws Exception {
