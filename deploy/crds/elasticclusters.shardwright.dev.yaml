@@ -1003,8 +1003,8 @@ spec:
                     ifNone:
                       description: "What happens if the repository has no snapshot\
                         \ at all. StartEmpty: the cluster starts without data. Wait:\
-                        \ it waits for one. Default: Wait for a read-only repository,\
-                        \ otherwise StartEmpty."
+                        \ it waits for one. Default: Wait for a read-only repository\
+                        \ or with snapshot, otherwise StartEmpty."
                       enum:
                         - StartEmpty
                         - Wait
@@ -1033,7 +1033,9 @@ spec:
                     schedule:
                       description: "Only snapshots that a SnapshotSchedule of this\
                         \ name has taken, also if it selects some indices. Default:\
-                        \ any snapshot of the whole cluster."
+                        \ any snapshot of the whole cluster, or of a schedule that\
+                        \ only excludes indices which no other schedule saves in this\
+                        \ repository."
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -1041,6 +1043,14 @@ spec:
                         - message: "this is not a valid name of a Kubernetes object:\
                             \ use only lower-case letters, digits, - and ."
                           rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                    snapshot:
+                      description: "Name of the complete snapshot to restore, as it\
+                        \ is in the repository. It overrides schedule and before.\
+                        \ Remove it after the recovery, or the next one also goes\
+                        \ back to this snapshot."
+                      maxLength: 255
+                      minLength: 1
+                      type: string
                   required:
                     - repositoryRef
                   type: object

@@ -570,13 +570,31 @@ spec:
                     newest:
                       description: When the newest one began (RFC 3339).
                       type: string
+                    notRestored:
+                      description: "The runs that may have data which did not come\
+                        \ back. Retention does not delete them. If this field is absent,\
+                        \ that is not known, and schedules take no snapshots into\
+                        \ their retention."
+                      items:
+                        properties:
+                          first:
+                            description: Name of the oldest run.
+                            type: string
+                          last:
+                            description: Name of the newest run.
+                            type: string
+                          schedule:
+                            description: Name of the SnapshotSchedule.
+                            type: string
+                        type: object
+                      type: array
                     restored:
                       description: "true: this cluster has restored one of them."
                       type: boolean
                     succeeded:
                       description: "true: this cluster is the successor of that writer.\
                         \ If it has also restored one of the snapshots, its schedules\
-                        \ take theirs into their retention."
+                        \ take theirs into their retention, except those in notRestored."
                       type: boolean
                     writer:
                       description: UUID of the cluster that has taken the newest one.

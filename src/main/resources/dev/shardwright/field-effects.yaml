@@ -23,7 +23,7 @@ ElasticCluster:
     nodePools.service.loadBalancerSourceRanges, nodePools.service.nodePort, nodePools.service.type,
     nodePools.storage.size, nodePools.storage.storageClassName, nodePools.storage.volumeAttributesClassName,
     restoreFrom.before, restoreFrom.ifNone, restoreFrom.includeSecurity, restoreFrom.repositoryRef.name,
-    restoreFrom.schedule, transport.trustedCAs, update.check, update.ignoreRules, update.maxSurge,
+    restoreFrom.schedule, restoreFrom.snapshot, transport.trustedCAs, update.check, update.ignoreRules, update.maxSurge,
     update.maxUnavailable, update.trial]
 ElasticUser:
   DESTRUCTIVE: [clusterRef.name, clusterRef.namespace, credential, roles, rotateEvery, rotationTrigger, secretName]

@@ -17,7 +17,8 @@ public record RestoreFrom(
         @ValidationRule(value = ObjectName.RULE, message = ObjectName.MESSAGE)
         @JsonPropertyDescription(
                 "Only snapshots that a SnapshotSchedule of this name has taken, also if it selects some"
-                        + " indices. Default: any snapshot of the whole cluster.")
+                        + " indices. Default: any snapshot of the whole cluster, or of a schedule that only excludes indices"
+                        + " which no other schedule saves in this repository.")
         String schedule,
 
         @Size(max = 40)
@@ -29,9 +30,16 @@ public record RestoreFrom(
                         + " the recovery, or the next one also goes back to this time.")
         String before,
 
+        @Size(min = 1, max = 255)
+        @JsonPropertyDescription(
+                "Name of the complete snapshot to restore, as it is in the repository. It overrides schedule and before."
+                        + " Remove it after the recovery, or the next one also goes back to this snapshot.")
+        String snapshot,
+
         @JsonPropertyDescription(
                 "What happens if the repository has no snapshot at all. StartEmpty: the cluster starts without"
-                        + " data. Wait: it waits for one. Default: Wait for a read-only repository, otherwise StartEmpty.")
+                        + " data. Wait: it waits for one. Default: Wait for a read-only repository or with snapshot, otherwise"
+                        + " StartEmpty.")
         IfNone ifNone,
 
         @JsonPropertyDescription(

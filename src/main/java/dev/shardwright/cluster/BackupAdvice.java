@@ -66,9 +66,15 @@ final class BackupAdvice {
             return Optional.of("spec.restoreFrom: this cluster has no SnapshotRepository "
                     + from.repositoryRef().name() + ", so it would not come back after a loss");
         }
-        return from.before() == null || named.get().getSpec().readOnly()
-                ? Optional.empty()
-                : Optional.of("remove spec.restoreFrom.before: the next recovery would go back to " + from.before());
+        if (named.get().getSpec().readOnly()) {
+            return Optional.empty();
+        }
+        if (from.snapshot() != null) {
+            return Optional.of(
+                    "remove spec.restoreFrom.snapshot: the next recovery would go back to " + from.snapshot());
+        }
+        return Optional.ofNullable(from.before())
+                .map(time -> "remove spec.restoreFrom.before: the next recovery would go back to " + time);
     }
 
     /** @param snapshots those in the namespace */

@@ -135,7 +135,9 @@ record RecoveryRule(
                         none + ", but an earlier attempt found one. Check its bucket and path" + GIVE_UP,
                         true);
             }
-            return (from.ifNone() == null ? isCopy : from.ifNone() == RestoreFrom.IfNone.Wait)
+            return (from.ifNone() == null
+                            ? (isCopy || from.snapshot() != null)
+                            : from.ifNone() == RestoreFrom.IfNone.Wait)
                     ? step(
                             State.Waiting,
                             none + ". Check its bucket and path, take one, or set spec.restoreFrom.ifNone: StartEmpty",
@@ -158,7 +160,7 @@ record RecoveryRule(
                         Optional.of(restore(name, choice, from, isCopy)));
             }
             if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), repository)) {
-                return step(State.Waiting, failed.get(), failure(failed.get(), choice), true);
+                return step(State.Waiting, failed.get(), failure(failed.get(), choice, from), true);
             }
         }
     }
@@ -170,14 +172,15 @@ record RecoveryRule(
                         .isPresent();
     }
 
-    private static String failure(Restore failed, RecoveryChoice choice) {
+    private static String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
         return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
                 + " was not restored: " + ShortText.of(result(failed), 450)
                 + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
                 + failed.getMetadata().getName()
                 + (choice.alternatives().isEmpty()
                         ? ". There is no earlier snapshot"
-                        : ". For an earlier one, set spec.restoreFrom.before to its time: "
+                        : ". For an earlier one, set spec.restoreFrom."
+                                + (from.snapshot() == null ? "before to its time: " : "snapshot to its name: ")
                                 + String.join(", ", choice.alternatives()))
                 + GIVE_UP;
     }

@@ -31,6 +31,9 @@ public final class SnapshotMetadata {
      */
     public static final String SELECTION = Names.GROUP + "/selection";
 
+    /** Is "true" if spec.indices selects the whole cluster except some indices. Releases up to 04fea0f7 did not write it. */
+    public static final String EXCLUDES = Names.GROUP + "/excludes";
+
     /** Identifies the Kubernetes, the namespace and the name of the ElasticCluster that took it. */
     public static final String HOME = Names.GROUP + "/home";
 
@@ -64,6 +67,16 @@ public final class SnapshotMetadata {
         boolean isOfCluster = indices.isEmpty()
                 || (indices.contains("*") && indices.stream().noneMatch(pattern -> pattern.startsWith("-")));
         return (isOfCluster ? DoubtRule.OF_CLUSTER : "") + Digest.shortOf(indices);
+    }
+
+    /** Whether these patterns select every index that they do not exclude, and do not exclude all. */
+    public static boolean selectsByDefault(List<String> indices) {
+        return indices.lastIndexOf("*") > indices.lastIndexOf("-*");
+    }
+
+    /** Whether a snapshot is known to be of the whole cluster except some indices. */
+    public static boolean hasOnlyExclusions(SnapshotInfo snapshot) {
+        return "true".equals(snapshot.metadata().get(EXCLUDES));
     }
 
     /** Whether a snapshot is known to be of the whole cluster. */

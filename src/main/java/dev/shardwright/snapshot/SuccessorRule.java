@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,14 +17,6 @@ public final class SuccessorRule {
     private static final int CLUSTERS = 3;
 
     private SuccessorRule() {}
-
-    /** The bytes of a snapshot without its system indices, from the sizes of the indices by the name of a snapshot. */
-    public static ToLongFunction<SnapshotInfo> sizes(Function<String, Map<String, Long>> ofIndices) {
-        return snapshot -> ofIndices.apply(snapshot.name()).entrySet().stream()
-                .filter(index -> !snapshot.featureIndices().contains(index.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
-    }
 
     /** The last snapshot of each cluster that has written before the one that took this snapshot. */
     public static List<SnapshotInfo> predecessors(SnapshotInfo chosen, List<SnapshotInfo> newestFirst) {

@@ -30,6 +30,16 @@ class BackupAdviceTest {
                 .isEmpty();
     }
 
+    @Test
+    void chosenSnapshotWasNotRemovedAfterTheRecovery() {
+        assertThat(BackupAdvice.of(
+                                Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: backups}, snapshot: old}\n"),
+                                Optional.of(Fixtures.UUID),
+                                List.of(repository("backups", false, "")))
+                        .orElseThrow())
+                .startsWith("remove spec.restoreFrom.snapshot");
+    }
+
     private static String advice(String restoreFrom, SnapshotRepository... repositories) {
         return BackupAdvice.of(
                         Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: " + restoreFrom + "}}\n"),

@@ -66,6 +66,7 @@ class RecoveryRuleTest {
     @CsvSource({
         "'', false, StartedEmpty",
         "'', true, Waiting",
+        "'snapshot: old', false, Waiting",
         "'ifNone: Wait', false, Waiting",
         "'ifNone: StartEmpty', true, StartedEmpty"
     })

@@ -340,7 +340,9 @@ public class FakeElasticsearch implements DataApi {
     public Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
         return snapshots.containsKey(name)
                 ? accepted(snapshots.get(name).indices.keySet().stream()
-                        .collect(Collectors.toMap(index -> index, index -> 1000L)))
+                        .collect(Collectors.toMap(
+                                index -> index,
+                                index -> snapshots.get(name).sizes.getOrDefault(index, 1000L))))
                 : refused(404, "snapshot_missing_exception", "[" + name + "] is missing");
     }
 

@@ -19,6 +19,9 @@ public final class FakeSnapshot {
     /** Its indices as they were when their shards were copied; until then, as they were at the start. */
     public final Map<String, FakeIndex> indices = new TreeMap<>();
 
+    /** The sizes of the indices that do not have 1,000 bytes. */
+    public final Map<String, Long> sizes = new TreeMap<>();
+
     public final List<DataStreamInfo> streams = new ArrayList<>();
     public boolean globalState;
 

@@ -2,7 +2,6 @@ package dev.shardwright.e2e.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.e2e.harness.Command;
@@ -83,10 +82,7 @@ class RecoveryElsewhereTest {
     }
 
     private static void take(Shop shop, String name) {
-        shop.resources().apply("Snapshot", name, "repositoryRef: {name: backups}");
-        shop.resources().await(Snapshot.class, name, "Succeeded", "True", "Completed", Shop.SOON);
-        Instant end = Instant.parse(
-                shop.resources().get(Snapshot.class, name).getStatus().finishedAt());
+        Instant end = Instant.parse(shop.take(name).getStatus().finishedAt());
         shop.await("the next second, which spec.restoreFrom.before can tell apart", () -> Instant.now()
                 .isAfter(end.plusSeconds(1)));
     }

@@ -119,6 +119,12 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
                 .doesNotContain("max_bytes_per_sec", "poll_interval");
     }
 
+    Snapshot take(String name) {
+        resources().apply("Snapshot", name, "repositoryRef: {name: backups}");
+        resources().await(Snapshot.class, name, "Succeeded", "True", "Completed", SOON);
+        return resources().get(Snapshot.class, name);
+    }
+
     void awaitNextSnapshot() {
         Instant now = Instant.now();
         await("a scheduled snapshot", () -> resources().all(Snapshot.class).stream()

@@ -2,6 +2,8 @@ package dev.shardwright.api.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Copies;
+import java.util.List;
 import java.util.Optional;
 
 /** The snapshots that other clusters had written to a storage location before this one could write there. */
@@ -23,16 +25,27 @@ public record EarlierSnapshots(
 
         @JsonPropertyDescription(
                 "true: this cluster is the successor of that writer. If it has also restored one of the"
-                        + " snapshots, its schedules take theirs into their retention.")
-        Boolean succeeded) {
+                        + " snapshots, its schedules take theirs into their retention, except those in notRestored.")
+        Boolean succeeded,
+
+        @JsonPropertyDescription(
+                "The runs that may have data which did not come back. Retention does not delete them. If this field is"
+                        + " absent, that is not known, and schedules take no snapshots into their retention.")
+        List<RunRange> notRestored) {
 
     public EarlierSnapshots {
         restored = Boolean.TRUE.equals(restored);
         succeeded = Boolean.TRUE.equals(succeeded);
+        notRestored = notRestored == null ? null : Copies.of(notRestored);
     }
 
     public static Optional<EarlierSnapshots> in(SnapshotRepository repository) {
         return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::earlier);
+    }
+
+    /** Whether a run is in notRestored. */
+    public boolean keeps(String schedule, String run) {
+        return notRestored != null && notRestored.stream().anyMatch(range -> range.contains(schedule, run));
     }
 
     public String describe() {

@@ -26,6 +26,7 @@ import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.MemberNames;
+import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -277,6 +278,10 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 Labels.annotation(run.resource(), SnapshotMetadata.SELECTION)
                         .filter(text -> text.matches("[*]?\\w{1,20}"))
                         .orElseGet(() -> SnapshotMetadata.selection(spec.indices())));
+        if (SnapshotMetadata.selectsByDefault(spec.indices())
+                && !marks.get(SnapshotMetadata.SELECTION).startsWith(DoubtRule.OF_CLUSTER)) {
+            marks.put(SnapshotMetadata.EXCLUDES, "true");
+        }
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
         Optional.ofNullable(counts.streams())

@@ -5,76 +5,185 @@ import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.RecoveryChoiceBuilder;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.SnapshotSizes;
 import dev.shardwright.snapshot.SuccessorRule;
 import dev.shardwright.snapshot.verification.CarriedCounts;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
- * Chooses the snapshot for spec.restoreFrom: the newest complete one of the whole cluster.
+ * Chooses the snapshot for spec.restoreFrom: the newest backup of the cluster, unless another snapshot may be better.
  *
+ * @param isCopy whether the repository is read-only
  * @param hidden the hidden data streams of the new cluster
  */
 record RecoverySnapshotRule(
-        RestoreFrom from, List<SnapshotInfo> newestFirst, Set<String> hidden, ToLongFunction<SnapshotInfo> bytes) {
-    private static final int ALTERNATIVES = 3;
+        RestoreFrom from, boolean isCopy, List<SnapshotInfo> newestFirst, Set<String> hidden, SnapshotSizes sizes) {
+    private static final int SHOWN = 3;
+    private static final String CHOOSE = "To choose, set spec.restoreFrom.snapshot to the name of a complete one";
 
     RecoveryChoice choose(String clusterUuid) {
-        RecoveryChoiceBuilder choice = RecoveryChoiceBuilder.builder()
-                .request(RecoveryState.request(clusterUuid, from))
-                .snapshots(newestFirst.size());
-        if (newestFirst.isEmpty()) {
-            return choice.build();
-        }
-        if (from.before() != null && Timestamps.parse(from.before()).isEmpty()) {
-            return choice.message("before: " + from.before() + " is not a time. Use for example 2026-11-22T09:30:00Z")
-                    .build();
-        }
-        List<SnapshotInfo> allowed = newestFirst.stream().filter(this::isInTime).toList();
-        List<SnapshotInfo> fitting = allowed.stream()
-                .filter(snapshot -> snapshot.state() == SnapshotInfo.State.SUCCESS && isWanted(snapshot))
-                .toList();
-        if (fitting.isEmpty()) {
-            return choice.message("none of the " + newestFirst.size() + " snapshots is a complete one of "
-                            + (from.schedule() == null ? "the whole cluster" : "the schedule " + from.schedule())
-                            + (from.before() == null ? "" : " that had ended at " + from.before()) + ". The newest are "
-                            + String.join(", ", named(newestFirst.stream()))
-                            + ". Set or correct spec.restoreFrom.schedule or before")
-                    .build();
-        }
-        SnapshotInfo chosen = fitting.getFirst();
-        Optional<String> objection = from.before() == null
-                ? SuccessorRule.objection(chosen, fitting, bytes, "spec.restoreFrom.before")
-                : Optional.empty();
-        if (objection.isPresent()) {
-            return choice.message(objection.get()).build();
-        }
-        List<String> leftOut =
-                chosen.dataStreams().stream().filter(hidden::contains).sorted().toList();
-        return choice.snapshot(chosen.name())
-                .globalState(chosen.globalState().orElse(false))
-                .featureStates(chosen.featureStates())
-                .counted(!CarriedCounts.in(chosen).isEmpty())
-                .leftOut(leftOut)
-                .alternatives(named(fitting.stream().skip(1)))
-                .message(
-                        chosen.equals(allowed.getFirst())
-                                ? null
-                                : "The newer snapshot " + allowed.getFirst().name()
-                                        + " was not chosen: it is not complete, or has another selection")
+        return decide().request(RecoveryState.request(clusterUuid, from))
+                .snapshots(newestFirst.size())
                 .build();
     }
 
-    private static List<String> named(Stream<SnapshotInfo> snapshots) {
-        return snapshots.limit(ALTERNATIVES).map(SuccessorRule::withEnd).toList();
+    private RecoveryChoiceBuilder decide() {
+        if (newestFirst.isEmpty()) {
+            return RecoveryChoiceBuilder.builder();
+        }
+        List<SnapshotInfo> all = newestFirst.stream()
+                .filter(snapshot -> !SnapshotContent.isOfIlm(snapshot))
+                .toList();
+        return from.snapshot() == null ? newest(all) : byName(all);
+    }
+
+    private RecoveryChoiceBuilder newest(List<SnapshotInfo> all) {
+        if (from.before() != null && Timestamps.parse(from.before()).isEmpty()) {
+            return stop("before: " + from.before() + " is not a time. Use for example 2026-11-22T09:30:00Z");
+        }
+        List<SnapshotInfo> allowed = all.stream().filter(this::isInTime).toList();
+        List<SnapshotInfo> complete = complete(allowed);
+        ClusterBackupRule rule = new ClusterBackupRule(complete);
+        List<SnapshotInfo> backups = from.schedule() == null
+                ? rule.backups()
+                : complete.stream().filter(this::isOfWantedSchedule).toList();
+        if (backups.isEmpty()) {
+            return stop("none of the " + newestFirst.size() + " snapshots is a complete one of "
+                    + (from.schedule() == null ? "the whole cluster" : "the schedule " + from.schedule())
+                    + (from.before() == null ? "" : " that had ended at " + from.before()) + ". The newest are "
+                    + candidates(SnapshotContent.newestOfEach(newestFirst.stream())) + ". " + CHOOSE
+                    + ", or set or correct spec.restoreFrom.schedule or before");
+        }
+        List<SnapshotInfo> newer = allowed.subList(0, allowed.indexOf(backups.getFirst()));
+        return objection(backups, newer, rule)
+                .map(RecoverySnapshotRule::stop)
+                .orElseGet(() -> take(backups, newer, rule));
+    }
+
+    private RecoveryChoiceBuilder byName(List<SnapshotInfo> all) {
+        List<SnapshotInfo> complete = complete(all);
+        int place = complete.stream().map(SnapshotInfo::name).toList().indexOf(from.snapshot());
+        if (place < 0) {
+            List<SnapshotInfo> nearest = newestFirst.stream()
+                    .sorted(Comparator.comparing(snapshot -> !snapshot.name().startsWith(from.snapshot())))
+                    .toList();
+            return stop("the repository has no complete backup with the name " + ShortText.of(from.snapshot(), 255)
+                    + ". It has " + candidates(nearest) + ". " + CHOOSE);
+        }
+        SnapshotInfo chosen = complete.get(place);
+        ClusterBackupRule rule = new ClusterBackupRule(complete);
+        List<SnapshotInfo> ofCluster = rule.backups();
+        List<SnapshotInfo> backups = complete.stream()
+                .skip(place)
+                .filter(other -> SnapshotContent.selection(other).equals(SnapshotContent.selection(chosen))
+                        || ofCluster.contains(other))
+                .toList();
+        return take(backups, all.subList(0, all.indexOf(chosen)), rule);
+    }
+
+    private static List<SnapshotInfo> complete(List<SnapshotInfo> snapshots) {
+        return snapshots.stream().filter(SnapshotContent::isComplete).toList();
+    }
+
+    private Optional<String> objection(List<SnapshotInfo> backups, List<SnapshotInfo> newer, ClusterBackupRule rule) {
+        SnapshotInfo chosen = backups.getFirst();
+        boolean isScheduleNamed = from.schedule() != null;
+        PassedOverRule passedOver = new PassedOverRule(chosen, rule, isScheduleNamed, sizes);
+        // A copy replaces no cluster, so it may follow a schedule that runs rarely.
+        if (!isCopy || !isScheduleNamed) {
+            for (SnapshotInfo other :
+                    SnapshotContent.newestOfEach(newer.stream().filter(SnapshotContent::hasData))) {
+                Optional<String> advantage = passedOver.forNewer(other);
+                if (advantage.isPresent()) {
+                    return Optional.of(comparison(chosen, other, advantage.get()));
+                }
+            }
+        }
+        for (SnapshotInfo other : rule.olderWithOtherIndices(chosen)) {
+            Optional<String> advantage = passedOver.forOlder(other);
+            if (advantage.isPresent()) {
+                return Optional.of(comparison(chosen, other, advantage.get()));
+            }
+        }
+        return from.before() == null
+                ? SuccessorRule.objection(chosen, backups, sizes::total, "spec.restoreFrom.before")
+                : Optional.empty();
+    }
+
+    private String comparison(SnapshotInfo chosen, SnapshotInfo other, String advantage) {
+        return "no snapshot is plainly the best one. (1) " + beside(chosen, other) + ". (2) " + beside(other, chosen)
+                + ". The second " + advantage + ". " + CHOOSE;
+    }
+
+    private String beside(SnapshotInfo snapshot, SnapshotInfo other) {
+        List<String> lacking = new ArrayList<>(SnapshotContent.stateOnlyIn(other, snapshot));
+        lacking.addAll(SnapshotContent.onlyIn(other, snapshot));
+        // Elasticsearch records no size for an index that lacks a shard.
+        return describe(snapshot)
+                + (SnapshotContent.isComplete(snapshot) ? " has " : " has at least ")
+                + Quantities.text(sizes.total(snapshot))
+                + (lacking.isEmpty() ? "" : ", and lacks " + listed(lacking));
+    }
+
+    /** @param backups the chosen snapshot, and those before it */
+    private RecoveryChoiceBuilder take(List<SnapshotInfo> backups, List<SnapshotInfo> newer, ClusterBackupRule rule) {
+        SnapshotInfo chosen = backups.getFirst();
+        List<String> notes = new ArrayList<>();
+        if (SnapshotMetadata.hasOnlyExclusions(chosen)) {
+            notes.add("The snapshot was taken with exclusions in spec.indices");
+        }
+        rule.olderWithOtherIndices(chosen).stream()
+                .limit(SHOWN)
+                .forEach(older -> notes.add("The older snapshot " + describe(older) + " also has "
+                        + listed(SnapshotContent.onlyIn(older, chosen))));
+        if (!newer.isEmpty()) {
+            notes.add("The newer snapshot " + describe(newer.getFirst()) + " was not restored");
+        }
+        return RecoveryChoiceBuilder.builder()
+                .snapshot(chosen.name())
+                .globalState(chosen.globalState().orElse(false))
+                .featureStates(chosen.featureStates())
+                .counted(!CarriedCounts.in(chosen).isEmpty())
+                .leftOut(chosen.dataStreams().stream()
+                        .filter(hidden::contains)
+                        .sorted()
+                        .toList())
+                .alternatives(backups.stream()
+                        .skip(1)
+                        .limit(SHOWN)
+                        .map(SuccessorRule::withEnd)
+                        .toList())
+                .message(notes.isEmpty() ? null : String.join(". ", notes));
+    }
+
+    private static RecoveryChoiceBuilder stop(String message) {
+        return RecoveryChoiceBuilder.builder().message(message);
+    }
+
+    private static String candidates(List<SnapshotInfo> snapshots) {
+        return ShortList.of(
+                snapshots.stream().map(RecoverySnapshotRule::describe).toList(), SHOWN);
+    }
+
+    private static String describe(SnapshotInfo snapshot) {
+        return ShortText.of(SuccessorRule.withEnd(snapshot), 300)
+                + (SnapshotContent.isComplete(snapshot) ? "" : " in the state " + snapshot.state());
+    }
+
+    private static String listed(Collection<String> names) {
+        return ShortText.of(ShortList.of(names, 5), 250);
     }
 
     private boolean isInTime(SnapshotInfo snapshot) {
@@ -83,36 +192,7 @@ record RecoverySnapshotRule(
                 .isEmpty();
     }
 
-    private boolean isWanted(SnapshotInfo snapshot) {
-        if (from.schedule() != null) {
-            return SnapshotMetadata.schedule(snapshot).equals(Optional.of(from.schedule()));
-        }
-        return snapshot.metadata().containsKey(SnapshotMetadata.SELECTION)
-                ? SnapshotMetadata.isOfCluster(snapshot)
-                : !isPartOfEarlier(snapshot);
-    }
-
-    /**
-     * Snapshots of other clients, and of releases up to 60df3306, do not record their selection. One counts as a part if a
-     * snapshot of the week before has twice as many indices, and is not of the same schedule or policy.
-     */
-    private boolean isPartOfEarlier(SnapshotInfo snapshot) {
-        Instant start = Succession.start(snapshot);
-        return newestFirst.stream()
-                .filter(other -> indices(other) >= Math.max(1, 2 * indices(snapshot))
-                        && other.state() == SnapshotInfo.State.SUCCESS)
-                .filter(other -> Succession.start(other).isBefore(start)
-                        && Succession.start(other).isAfter(start.minus(Duration.ofDays(8))))
-                .anyMatch(
-                        other -> series(snapshot).isEmpty() || !series(snapshot).equals(series(other)));
-    }
-
-    private static int indices(SnapshotInfo snapshot) {
-        return snapshot.indices().size() - snapshot.featureIndices().size();
-    }
-
-    private static Optional<String> series(SnapshotInfo snapshot) {
-        return SnapshotMetadata.schedule(snapshot)
-                .or(() -> Optional.ofNullable(snapshot.metadata().get("policy")));
+    private boolean isOfWantedSchedule(SnapshotInfo snapshot) {
+        return SnapshotMetadata.schedule(snapshot).equals(Optional.of(from.schedule()));
     }
 }

@@ -21,7 +21,7 @@ import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Digest;
-import dev.shardwright.snapshot.SuccessorRule;
+import dev.shardwright.snapshot.SnapshotSizes;
 import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.FailedException;
@@ -155,9 +155,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 .collect(Collectors.toSet());
         RecoveryChoice choice = new RecoverySnapshotRule(
                         from,
+                        run.resource().getSpec().readOnly(),
                         snapshots,
                         hidden,
-                        SuccessorRule.sizes(taken -> cluster.require(api -> api.indexSizes(wanted.name(), taken))))
+                        new SnapshotSizes(taken -> cluster.require(api -> api.indexSizes(wanted.name(), taken))))
                 .choose(uuid);
         run.write(
                 report().restoring().toBuilder().recovery(choice).earlier(null).build());
@@ -275,7 +276,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                         run.resource(),
                         uuid.get(),
                         recovery.isRestored() ? references.home(run.resource()) : Optional.empty(),
-                        new Marks(cluster).restoredSnapshots()))
+                        new Marks(cluster).restores()))
                 .flatMap(succession -> succession.decide(require(api -> api.snapshots(wanted.name()))));
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))

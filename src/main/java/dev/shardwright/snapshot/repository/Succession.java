@@ -5,20 +5,20 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.steps.Marks;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Decides whether a cluster may write where another one has written last. It has no side effects.
  *
  * @param uuid that of the new cluster
  * @param home its Kubernetes, namespace and name, if spec.restoreFrom has brought its data back
- * @param restored the snapshots that it has restored
+ * @param restores those that have succeeded in it
  */
-record Succession(SnapshotRepository repository, String uuid, Optional<String> home, Set<String> restored) {
+record Succession(SnapshotRepository repository, String uuid, Optional<String> home, List<Marks.Restored> restores) {
 
     static List<SnapshotInfo> newestFirst(List<SnapshotInfo> snapshots) {
         return snapshots.stream()
@@ -49,6 +49,8 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
                     .toList();
             boolean cannotRun =
                     home.isPresent() && home.get().equals(last.metadata().get(SnapshotMetadata.HOME));
+            List<String> restored =
+                    restores.stream().map(Marks.Restored::snapshot).toList();
             boolean isRestored =
                     cannotRun || others.stream().map(SnapshotInfo::name).anyMatch(restored::contains);
             return new EarlierSnapshots(
@@ -57,7 +59,8 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
                     Timestamps.text(start(last)),
                     writer,
                     isRestored,
-                    cannotRun || writer.equals(repository.getSpec().succeeds()));
+                    cannotRun || writer.equals(repository.getSpec().succeeds()),
+                    NotRestoredRule.runs(others, restores));
         });
     }
 

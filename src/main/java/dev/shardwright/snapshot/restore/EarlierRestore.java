@@ -60,7 +60,7 @@ final class EarlierRestore {
                 .repository(restore)
                 .map(repository -> SnapshotLocation.of(repository.getSpec(), status.repository(), status.snapshot()))
                 .filter(place -> place.clusterName().equals(status.cluster()))
-                .ifPresent(place -> RestoreMark.ended(status)
+                .ifPresent(place -> RestoreMark.ended(restore.getSpec(), status)
                         .write(restore, clusters.at(() -> references.cluster(restore, place), run::check)));
         return new FinishedWorkflow<>(
                 run,

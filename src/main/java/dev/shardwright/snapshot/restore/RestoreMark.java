@@ -10,6 +10,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
+import java.util.Set;
 
 /**
  * The mark of a Restore in its cluster. It is written before the first change.
@@ -18,9 +19,10 @@ import dev.shardwright.snapshot.verification.PackedJson;
  * @param startedAt when the Restore has started
  * @param succeeded the result; null until it has ended
  * @param record the changes that must be set back; null after it has ended
+ * @param allIndices true if it has ended, and had selected all indices under their own names; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record) {
+record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record, Boolean allIndices) {
 
     /** A Restore is the same if its name, its snapshot and its indices are. */
     static String name(Restore restore) {
@@ -41,26 +43,29 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
     }
 
     static RestoreMark running(RestoreStatus status, RestoreRecord record) {
-        return new RestoreMark(record.place().snapshot(), status.startedAt(), null, record.withMarks(null));
+        return new RestoreMark(record.place().snapshot(), status.startedAt(), null, record.withMarks(null), null);
     }
 
-    static RestoreMark ended(RestoreStatus status) {
+    static RestoreMark ended(RestoreSpec spec, RestoreStatus status) {
         boolean succeeded = Conditions.find(status.conditions(), RestoreReport.SUCCEEDED)
                 .filter(result -> result.getStatus().equals("True"))
                 .isPresent();
-        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null);
+        boolean allIndices = spec.rename() == null
+                && (spec.indices().isEmpty() || Set.copyOf(spec.indices()).equals(Set.of("*", ".*")));
+        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null, allIndices ? true : null);
     }
 
     /** The next attempt of a recovery needs the record of one that has failed. */
     RestoreMark forNextAttempt(Restore restore, RestoreRecord last) {
         return restore.purpose() == RestorePurpose.RECOVERY && !succeeded
-                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null))
+                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null), allIndices)
                 : this;
     }
 
     /** A mark that cannot be read still shows that the Restore has started. */
     static RestoreMark read(String text) {
-        return PackedJson.unpack(text, RestoreMark.class).orElse(new RestoreMark("", "an unknown time", null, null));
+        return PackedJson.unpack(text, RestoreMark.class)
+                .orElse(new RestoreMark("", "an unknown time", null, null, null));
     }
 
     void write(Restore restore, TargetCluster cluster) {

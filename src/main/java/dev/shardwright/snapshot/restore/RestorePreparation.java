@@ -15,7 +15,7 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.SuccessorRule;
+import dev.shardwright.snapshot.SnapshotSizes;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.repository.DoubtMarks;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
@@ -147,8 +147,8 @@ record RestorePreparation(
                         cluster(place).require(api -> api.snapshots(place.repository())),
                         spec(),
                         repository(),
-                        SuccessorRule.sizes(
-                                taken -> cluster(place).require(api -> api.indexSizes(place.repository(), taken)))))
+                        new SnapshotSizes(taken ->
+                                cluster(place).require(api -> api.indexSizes(place.repository(), taken)))::total))
                 : Optional.empty();
     }
 

@@ -96,7 +96,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
         undoChanges(record);
         RestoreStatus ended = report(record).ended(record, counts(record));
-        RestoreMark.ended(ended).forNextAttempt(run.resource(), record).write(run.resource(), cluster(record.place()));
+        RestoreMark.ended(spec(), ended)
+                .forNextAttempt(run.resource(), record)
+                .write(run.resource(), cluster(record.place()));
         run.write(ended);
     }
 

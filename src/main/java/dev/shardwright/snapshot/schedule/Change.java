@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -19,6 +20,9 @@ sealed interface Change {
 
     /** Creates the Snapshots for the snapshots that a lost cluster has left in a repository. */
     record Inherit(SnapshotRepository object, EarlierSnapshots earlier) implements Change {}
+
+    /** Takes a run out of the schedule, and so out of its retention. */
+    record Exclude(Snapshot object) implements Change {}
 
     record Delete(HasMetadata object, String why) implements Change {}
 

@@ -19,6 +19,17 @@ import java.util.stream.Stream;
 final class InheritanceRule {
     private InheritanceRule() {}
 
+    /**
+     * A Snapshot resource can outlive its cluster. If its data did not come back, it stops being a run. Then it is also
+     * safe when the repository loses its status.
+     */
+    static Optional<Change> exclusion(ScheduleView view) {
+        return view.runs().stream()
+                .filter(run -> view.repositoryState().isReady() && view.isNotRestored(run))
+                .findFirst()
+                .map(run -> new Change.Exclude(run.snapshot()));
+    }
+
     /** Only after a succession with the data, and only when the new cluster has a good snapshot of its own. */
     static Optional<Change> change(ScheduleView view) {
         String done = Optional.ofNullable(view.schedule().getStatus())
@@ -26,6 +37,7 @@ final class InheritanceRule {
                 .orElse("");
         return view.repository()
                 .flatMap(EarlierSnapshots::in)
+                .filter(earlier -> earlier.notRestored() != null)
                 .filter(earlier -> earlier.succeeded() && earlier.restored() && !done.equals(earlier.writer()))
                 .filter(earlier -> view.repositoryState().isReady()
                         && view.newestGood()
@@ -50,6 +62,8 @@ final class InheritanceRule {
                         snapshot -> homes.contains(snapshot.metadata().getOrDefault(SnapshotMetadata.HOME, ""))))
                 .filter(snapshot -> !SnapshotMetadata.cluster(snapshot).equals(Optional.of(earlier.foundBy())))
                 .flatMap(snapshot -> run(schedule, snapshot).stream())
+                .filter(run -> !earlier.keeps(
+                        schedule.getMetadata().getName(), run.getMetadata().getName()))
                 .toList();
     }
 

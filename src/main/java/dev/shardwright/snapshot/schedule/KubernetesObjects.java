@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
@@ -24,7 +25,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -96,6 +99,11 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
 
     private void writeEvent(SnapshotSchedule schedule, Reason reason, String message) {
         events.write(schedule, EventWriter.Type.Normal, reason, message, clock.instant());
+    }
+
+    @Override
+    public void exclude(Snapshot snapshot) {
+        api.patchMetadata(snapshot, Collections.singletonMap(Labels.SCHEDULE, null), Map.of());
     }
 
     @Override

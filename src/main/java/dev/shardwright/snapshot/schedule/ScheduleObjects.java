@@ -30,6 +30,9 @@ interface ScheduleObjects {
     /** Deletes exactly this version of an object. */
     void delete(SnapshotSchedule schedule, HasMetadata object, String why);
 
+    /** Removes the label of its schedule from a Snapshot. */
+    void exclude(Snapshot snapshot);
+
     /** Writes the condition {@link Run#EXPIRED} to a Snapshot. */
     void expire(Snapshot snapshot, Reason reason, String message);
 }

@@ -51,6 +51,7 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         List<Change> changes = Stream.of(
                         run.change(),
                         drill.change(),
+                        InheritanceRule.exclusion(view),
                         InheritanceRule.change(view),
                         mayDelete ? deletion : Optional.<Change>empty())
                 .flatMap(Optional::stream)

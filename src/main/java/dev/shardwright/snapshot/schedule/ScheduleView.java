@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Urgency;
+import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -85,6 +86,14 @@ record ScheduleView(
     /** The newest successful snapshot, which is never deleted. */
     Optional<Run> newestGood() {
         return runs.stream().filter(Run::isGood).findFirst();
+    }
+
+    /** Whether a run is of a lost cluster, and may have data that did not come back. */
+    boolean isNotRestored(Run run) {
+        return named(run.repository(), all.repositories())
+                .flatMap(EarlierSnapshots::in)
+                .filter(earlier -> earlier.keeps(name(), run.name()))
+                .isPresent();
     }
 
     TrustRule trust(Run run) {

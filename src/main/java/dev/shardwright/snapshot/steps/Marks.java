@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -10,17 +11,20 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.verification.PackedJson;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /**
  * What Restores and Migrations have done to a cluster. It is stored in that cluster, so it exists as long as the data that
@@ -30,6 +34,10 @@ public record Marks(TargetCluster cluster) {
     /** A managed service answers so if the user has no permission, or if it does not offer the request. */
     private static final Set<FailureKind> NOT_OFFERED =
             EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.UNEXPECTED);
+
+    /** After the prefix come the digest of the request, the number of the attempt, and the digest of the work. */
+    private static final Pattern OF_RECOVERY =
+            Pattern.compile("restore-" + Restore.recoveryPrefix(".+") + "[0-9a-f]{10}-[0-9]-[0-9a-f]{10}");
 
     /**
      * The name of the mark of a resource.
@@ -47,14 +55,30 @@ public record Marks(TargetCluster cluster) {
         return cluster.ask(api -> unlessNotOffered(api, api::marks, Map.of()));
     }
 
-    /** The snapshots from which a Restore has succeeded in this cluster. */
-    public Set<String> restoredSnapshots() {
+    /**
+     * A Restore that has succeeded.
+     *
+     * @param isRecovery whether it was that of spec.restoreFrom
+     * @param allIndices whether it is known to have selected all indices under their own names
+     */
+    public record Restored(String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices) {}
+
+    /** The Restores that have succeeded in this cluster, or in one whose global state it has restored. */
+    public List<Restored> restores() {
         return all().entrySet().stream()
                 .filter(mark -> mark.getKey().startsWith("restore-"))
-                .flatMap(mark -> PackedJson.unpack(mark.getValue(), JsonNode.class).stream())
+                .flatMap(mark -> restored(mark.getKey(), mark.getValue()).stream())
+                .toList();
+    }
+
+    private static Optional<Restored> restored(String name, String text) {
+        return PackedJson.unpack(text, JsonNode.class)
                 .filter(mark -> mark.path("succeeded").asBoolean())
-                .map(mark -> mark.path("snapshot").asText())
-                .collect(Collectors.toSet());
+                .map(mark -> new Restored(
+                        mark.path("snapshot").asText(),
+                        Timestamps.parse(mark.path("startedAt").asText()).orElse(Instant.EPOCH),
+                        OF_RECOVERY.matcher(name).matches(),
+                        mark.path("allIndices").asBoolean()));
     }
 
     public void write(String name, String text) {

@@ -126,6 +126,23 @@ class SnapshotWorkflowTest {
         assertThat(world.status().finishedAt()).isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "['*', '-c*'] | true",
+                "['*', '.*', '-c'] | true",
+                "['*'] | false",
+                "['a*', '-c'] | false",
+                "['*', '-*', a] | false"
+            })
+    void metadataSaysWhetherIndicesAreOnlyExcluded(String indices, boolean excludes) {
+        World selecting = new World("indices: " + indices);
+        selecting.runFor(20);
+        assertThat(selecting.starts.getFirst().metadata().containsKey(SnapshotMetadata.EXCLUDES))
+                .isEqualTo(excludes);
+    }
+
     @Test
     void aSnapshotIsPreparedStartedPolledAndCounted() {
         world.runFor(20);

@@ -1,9 +1,8 @@
 package dev.shardwright.snapshot.repository;
 
+import static dev.shardwright.snapshot.repository.LostCluster.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.RestoreFrom;
-import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,10 +23,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new cluster finds the snapshots of earlier ones. */
 class SuccessionTest {
-    private final RepositoryWorld world = new RepositoryWorld(Repositories.repo("backups"));
+    private final LostCluster lost = new LostCluster();
+    private final RepositoryWorld world = lost.world;
 
-    private FakeSnapshot taken(String name, int day, String cluster, String home, int indices) {
-        Instant start = Instant.parse("2026-01-%02dT02:00:00Z".formatted(day));
+    private FakeSnapshot taken(String name, int hour, String cluster, String home, int indices) {
+        Instant start = Instant.parse("2026-01-01T%02d:00:00Z".formatted(hour));
         FakeSnapshot snapshot = new FakeSnapshot(
                 name,
                 new TreeMap<>(Map.of(
@@ -46,10 +45,6 @@ class SuccessionTest {
         return snapshot;
     }
 
-    private static RestoreFrom from(String more) {
-        return Serialization.unmarshal("repositoryRef: {name: backups}\n" + more, RestoreFrom.class);
-    }
-
     private void spec(String more) {
         world.resource.setSpec(Serialization.unmarshal(
                 "clusterRef: {name: es}\nfs: {location: /snap}\n" + more, SnapshotRepositorySpec.class));
@@ -57,16 +52,6 @@ class SuccessionTest {
 
     private boolean writes() {
         return !world.cluster.repositories.get("backups").settings().containsKey("readonly");
-    }
-
-    private RecoveryChoice choice(String more) {
-        List<SnapshotInfo> all = world.cluster.snapshots.values().stream()
-                .map(snapshot -> snapshot.info(Instant.MAX))
-                .toList();
-        return new RecoverySnapshotRule(
-                        from(more), Succession.newestFirst(all), Set.of(), snapshot -> snapshot.indices()
-                                .size())
-                .choose("new");
     }
 
     @ParameterizedTest
@@ -99,7 +84,7 @@ class SuccessionTest {
         taken("b", 2, "lost", "here", 2);
         world.reconcile();
         assertThat(world.ready().getMessage())
-                .contains("2 snapshots", "2026-01-02T02:00:00Z", "a restore comes first", "\"succeeds\":\"lost\"");
+                .contains("2 snapshots", "2026-01-01T02:00:00Z", "a restore comes first", "\"succeeds\":\"lost\"");
         assertThat(RepositoryReadiness.readBlocker(world.resource)).isEmpty();
 
         spec("allowSecondWriter: true");
@@ -120,28 +105,29 @@ class SuccessionTest {
     @Test
     void choosesTheNewestCompleteSnapshotOfTheWholeCluster() {
         taken("old", 1, "lost", "here", 4);
-        taken("whole", 2, "lost", "here", 4);
+        taken("all-20260101-020000-0123abcd", 2, "lost", "here", 4);
         taken("unmarked", 3, "lost", "here", 1).metadata.remove(SnapshotMetadata.SELECTION);
-        taken("logs-20260104-020000-0123abcd", 4, "lost", "here", 3).metadata.put(SnapshotMetadata.SELECTION, "some");
+        taken("logs-20260101-040000-0123abcd", 4, "lost", "here", 3).metadata.put(SnapshotMetadata.SELECTION, "some");
         taken("partial", 5, "lost", "here", 4).outcome = SnapshotInfo.State.PARTIAL;
-        assertThat(choice("").snapshot()).isEqualTo("whole");
-        assertThat(choice("").counted()).isFalse();
-        assertThat(choice("").alternatives()).containsExactly("old (2026-01-01T02:00:01Z)");
-        assertThat(choice("before: '2026-01-01T03:00:01+01:00'").snapshot()).isEqualTo("old");
-        assertThat(choice("schedule: logs").snapshot()).startsWith("logs-");
+        assertThat(lost.choice("").snapshot()).startsWith("all-");
+        assertThat(lost.choice("").counted()).isFalse();
+        assertThat(lost.choice("").alternatives()).containsExactly("old (2026-01-01T01:00:01Z)");
+        assertThat(lost.choice("before: '2026-01-01T02:00:01+01:00'").snapshot())
+                .isEqualTo("old");
+        assertThat(lost.choice("schedule: logs").snapshot()).startsWith("logs-");
         assertThat(List.of("schedule: lgos", "before: '2025-01-01T00:00:00Z'", "before: '2026-13-01T00:00:00Z'"))
-                .allSatisfy(field -> assertThat(choice(field).snapshot()).isNull());
+                .allSatisfy(field -> assertThat(lost.choice(field).snapshot()).isNull());
     }
 
     @Test
     void snapshotOfAnEmptySuccessorNeedsAChoice() {
         taken("full", 1, "lost", "here", 9);
         taken("empty", 3, "next", "here", 1);
-        assertThat(choice("").snapshot()).isNull();
-        assertThat(choice("").message()).contains("started empty", "full (2026-01-01T02:00:01Z)");
-        assertThat(choice("before: '2026-01-03T02:00:01Z'").snapshot()).isEqualTo("empty");
+        assertThat(lost.choice("").snapshot()).isNull();
+        assertThat(lost.choice("").message()).contains("started empty", "full (2026-01-01T01:00:01Z)");
+        assertThat(lost.choice("before: '2026-01-01T03:00:01Z'").snapshot()).isEqualTo("empty");
         taken("restored", 2, "next", "here", 9);
-        assertThat(choice("").snapshot())
+        assertThat(lost.choice("").snapshot())
                 .as("of a cluster that had the data, and has shrunk")
                 .isEqualTo("empty");
     }

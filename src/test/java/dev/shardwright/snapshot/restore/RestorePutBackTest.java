@@ -65,6 +65,20 @@ class RestorePutBackTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "indices: [] | true",
+                "indices: [a] | false",
+                "rename: {pattern: '(.+)', replacement: 'copy-$1'} | false"
+            })
+    void markSaysWhetherAllIndicesCameBack(String field, boolean allIndices) {
+        assertThat(finished(field).cluster.marks.values())
+                .singleElement()
+                .matches(text -> text.contains("\"allIndices\":true") == allIndices);
+    }
+
+    @ParameterizedTest
     @EnumSource(PutBack.class)
     void finishedRestoreKeepsNewerDocuments(PutBack how) {
         RestoreWorld world = finished();

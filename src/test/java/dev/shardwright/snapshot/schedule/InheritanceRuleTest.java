@@ -3,11 +3,14 @@ package dev.shardwright.snapshot.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.RunRange;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,43 @@ class InheritanceRuleTest {
     private final Scene scene = new Scene(Scene.NIGHTLY);
 
     private static EarlierSnapshots earlier(boolean restored, boolean succeeded) {
-        return new EarlierSnapshots("new", 3, "2026-11-10T02:00:01Z", "lost", restored, succeeded);
+        return new EarlierSnapshots("new", 3, "2026-11-10T02:00:01Z", "lost", restored, succeeded, List.of());
+    }
+
+    private static EarlierSnapshots keeping(String first, String last) {
+        return new EarlierSnapshots(
+                "new", 3, "2026-11-10T02:00:01Z", "lost", true, true, List.of(new RunRange("nightly", first, last)));
+    }
+
+    private void found(EarlierSnapshots earlier) {
+        SnapshotRepository repository = scene.repositories.getFirst();
+        repository.setStatus(repository.getStatus().toBuilder().earlier(earlier).build());
+    }
+
+    @Test
+    void successionOfAnEarlierReleaseDoesNotSayWhatCameBack() {
+        scene.good("2026-11-11T02:00:00Z");
+        found(Serialization.unmarshal(
+                "--- {foundBy: new, count: 3, newest: '2026-11-10T02:00:01Z', writer: lost, restored: true, succeeded: true}",
+                EarlierSnapshots.class));
+        assertThat(InheritanceRule.change(scene.view())).isEmpty();
+    }
+
+    @Test
+    void survivingRunThatDidNotComeBackLeavesTheRetention() {
+        scene.spec(Scene.NIGHTLY + "retention: {maxCount: 1}");
+        Snapshot restored = scene.good("2026-11-09T02:00:00Z");
+        Snapshot newer = scene.good("2026-11-10T02:00:00Z");
+        scene.good("2026-11-11T02:00:00Z");
+        found(keeping("nightly-20261110-020000", "nightly-20261110-020000"));
+        String now = "2026-11-11T12:00:00Z";
+
+        assertThat(scene.settled(now).change()).contains(new Change.Exclude(newer));
+        assertThat(RetentionRule.of(scene.view(), ParsedSchedule.of(scene.schedule.getSpec()), Scene.at(now))
+                        .orElseThrow()
+                        .all())
+                .extracting(Change::object)
+                .containsExactly(restored);
     }
 
     @ParameterizedTest
@@ -30,10 +69,7 @@ class InheritanceRuleTest {
         assertThat(InheritanceRule.change(scene.view()))
                 .as("after an upgrade of the operator")
                 .isEmpty();
-        SnapshotRepository repository = scene.repositories.getFirst();
-        repository.setStatus(repository.getStatus().toBuilder()
-                .earlier(earlier(restored, succeeded))
-                .build());
+        found(earlier(restored, succeeded));
         assertThat(InheritanceRule.change(scene.view()).isPresent()).isEqualTo(inherits);
     }
 
@@ -65,5 +101,9 @@ class InheritanceRuleTest {
                 .allMatch(Origin::isCopy)
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactly("nightly-20261101-020000", "nightly-20261103-020000");
+        assertThat(InheritanceRule.runs(
+                        scene.schedule, keeping("nightly-20261102-020000", "nightly-20261103-020000"), all))
+                .extracting(run -> run.getMetadata().getName())
+                .containsExactly("nightly-20261101-020000");
     }
 }

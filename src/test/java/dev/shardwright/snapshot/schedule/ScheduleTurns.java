@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.backups.BackupNamespace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -54,6 +55,11 @@ public record ScheduleTurns(BackupNamespace namespace) implements ScheduleObject
     @Override
     public void delete(SnapshotSchedule schedule, HasMetadata object, String why) {
         namespace.delete(object);
+    }
+
+    @Override
+    public void exclude(Snapshot snapshot) {
+        namespace.operator.kubernetes(() -> snapshot.getMetadata().getLabels().remove(Labels.SCHEDULE));
     }
 
     @Override

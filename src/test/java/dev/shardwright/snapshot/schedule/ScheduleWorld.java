@@ -96,6 +96,11 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
     }
 
     @Override
+    public void exclude(Snapshot snapshot) {
+        throw new AssertionError(snapshot);
+    }
+
+    @Override
     public void expire(Snapshot snapshot, Reason reason, String message) {
         throw new AssertionError(snapshot);
     }

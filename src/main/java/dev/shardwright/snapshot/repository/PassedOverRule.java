@@ -1,0 +1,63 @@
+package dev.shardwright.snapshot.repository;
+
+import static dev.shardwright.snapshot.repository.SnapshotContent.series;
+
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.SnapshotSizes;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether a snapshot that a recovery passes over may be better than the chosen one. Then only a user can choose.
+ *
+ * @param isScheduleNamed whether the user has named its schedule, and so wants only its indices
+ */
+record PassedOverRule(SnapshotInfo chosen, ClusterBackupRule backups, boolean isScheduleNamed, SnapshotSizes sizes) {
+    /** A nightly backup is at most this old, also when daylight saving time ends and the next run is late. */
+    private static final Duration MUCH_NEWER = Duration.ofHours(26);
+
+    /** What speaks for a snapshot that began after the chosen one. */
+    Optional<String> forNewer(SnapshotInfo newer) {
+        if (!hasWantedIndices(newer)) {
+            return Optional.empty();
+        }
+        Duration lead = Duration.between(Succession.start(chosen), Succession.start(newer));
+        if (lead.compareTo(MUCH_NEWER) > 0) {
+            return Optional.of("is " + lead.toHours() + " hours newer");
+        }
+        if (!isScheduleNamed && isOnlyRegularBackup(newer)) {
+            return Optional.of("is a newer run of a schedule");
+        }
+        return gain(newer) > sizes.total(chosen) / 4 ? Optional.of("has much newer data") : Optional.empty();
+    }
+
+    /** What speaks for an older snapshot with other indices. It can have the only copy of an excluded archive. */
+    Optional<String> forOlder(SnapshotInfo older) {
+        return !isScheduleNamed && sizes.total(older) > 2 * sizes.total(chosen)
+                ? Optional.of("is more than twice as large")
+                : Optional.empty();
+    }
+
+    /** Features add indices with a dot to each snapshot, whatever it selects. */
+    private boolean hasWantedIndices(SnapshotInfo newer) {
+        Set<String> ofChosen = SnapshotContent.names(chosen);
+        return SnapshotContent.names(newer).stream()
+                .anyMatch(name -> !name.startsWith(".") && (!isScheduleNamed || ofChosen.contains(name)));
+    }
+
+    /** A user accepts losing the time between two runs. That does not hold for the time since a manual snapshot. */
+    private boolean isOnlyRegularBackup(SnapshotInfo newer) {
+        return SnapshotContent.isComplete(newer) && series(newer).isPresent() && !backups.hasOtherRegularBackup(newer);
+    }
+
+    /** The bytes by which its indices exceed those of the chosen snapshot. */
+    private long gain(SnapshotInfo newer) {
+        Map<String, Long> before = sizes.byIndex(chosen);
+        return sizes.byIndex(newer).entrySet().stream()
+                .filter(index -> !isScheduleNamed || before.containsKey(index.getKey()))
+                .mapToLong(index -> Math.max(0, index.getValue() - before.getOrDefault(index.getKey(), 0L)))
+                .sum();
+    }
+}

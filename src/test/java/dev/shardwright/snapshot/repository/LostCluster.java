@@ -1,0 +1,71 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The bucket that a lost cluster has left, as the repository of a new cluster reads it. */
+final class LostCluster {
+    static final String ALL = "*";
+    static final String NO_CACHE = "* -cache-*";
+    static final String EXCLUDES = "shardwright.dev/excludes";
+
+    final RepositoryWorld world = new RepositoryWorld(Repositories.repo("backups"));
+    /** The UUID of the cluster that takes the next snapshots. */
+    String writer = "lost";
+
+    static Instant at(int hour) {
+        return Instant.parse("2025-01-01T00:00:00Z").plus(Duration.ofHours(hour));
+    }
+
+    FakeSnapshot run(String schedule, int hour, String patterns, String indices) {
+        String stamp =
+                DateTimeFormatter.ofPattern("-uuuuMMdd-HHmmss", Locale.ROOT).format(at(hour).atOffset(ZoneOffset.UTC));
+        return manual(schedule + stamp, hour, patterns, indices);
+    }
+
+    /** @param indices names with sizes, such as "orders=120 cache-1=10" */
+    FakeSnapshot manual(String name, int hour, String patterns, String indices) {
+        FakeSnapshot snapshot =
+                new FakeSnapshot(name + "-0123abcd", new TreeMap<>(), at(hour), at(hour).plusSeconds(60));
+        snapshot.globalState = true;
+        snapshot.metadata.put(SnapshotMetadata.CLUSTER, writer);
+        snapshot.metadata.put(SnapshotMetadata.HOME, "here");
+        snapshot.metadata.put(SnapshotMetadata.SELECTION, SnapshotMetadata.selection(List.of(patterns.split(" "))));
+        if (patterns.startsWith("* -")) {
+            snapshot.metadata.put(EXCLUDES, "true");
+        }
+        for (String entry : indices.split(" ", -1)) {
+            String[] parts = entry.split("=", -1);
+            FakeIndex index = new FakeIndex(parts[0], "uuid-" + parts[0], 1, Map.of());
+            index.system = parts[0].startsWith(".security");
+            snapshot.indices.put(parts[0], index);
+            snapshot.sizes.put(parts[0], Long.parseLong(parts[1]));
+        }
+        world.cluster.snapshots.put(snapshot.name, snapshot);
+        return snapshot;
+    }
+
+    static RestoreFrom from(String fields) {
+        return Serialization.unmarshal("repositoryRef: {name: backups}\n" + fields, RestoreFrom.class);
+    }
+
+    RecoveryChoice choice(String fields) {
+        world.recovery = new RecoveryState(Optional.of(from(fields)), true, false);
+        world.reconcile();
+        return world.resource.getStatus().recovery();
+    }
+}
