@@ -84,8 +84,7 @@ record RecoveryRule(
             String remark = repository()
                     .map(SnapshotRepository::getStatus)
                     .map(SnapshotRepositoryStatus::recovery)
-                    .map(RecoveryChoice::message)
-                    .map(text -> ". " + text)
+                    .map(choice -> remark(choice, succeeded.get()))
                     .orElse("");
             return step(State.Restored, succeeded.get(), result(succeeded.get()) + remark, false);
         }
@@ -114,6 +113,17 @@ record RecoveryRule(
                                         .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
                                         .orElse(""),
                         isStalled(repository)));
+    }
+
+    /** The repository is read again during a long restore, and can then give another choice. */
+    private static String remark(RecoveryChoice choice, Restore restore) {
+        if (choice.snapshot() == null) {
+            return ". Check the other snapshots: a recovery that began now would stop";
+        }
+        if (!choice.snapshot().equals(restore.getSpec().snapshot())) {
+            return ". A recovery that began now would take snapshot " + choice.snapshot();
+        }
+        return choice.message() == null ? "" : ". " + choice.message();
     }
 
     /** Only the result of a successful read counts: a repository that cannot be read is never empty. */

@@ -79,6 +79,19 @@ class RecoveryRuleTest {
     }
 
     @Test
+    void resultHasOnlyTheNoteAboutTheRestoredSnapshot() {
+        SnapshotRepository first =
+                repository(false, "ClusterRestoring", "snapshots: 2, snapshot: old, message: of old");
+        end(next(first), "True", "Verified");
+        assertThat(next(first).status().message()).isEqualTo("result. of old");
+        assertThat(next(repository(false, "ClusterRestoring", "snapshots: 2, snapshot: new, message: of new"))
+                        .status()
+                        .message())
+                .endsWith("snapshot new")
+                .doesNotContain("of new");
+    }
+
+    @Test
     void onlyACurrentAndSuccessfulReadMeansEmpty() {
         SnapshotRepository edited = repository(false, "ClusterRestoring", "snapshots: 0");
         edited.getMetadata().setGeneration(2L);

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Chooses the snapshot for spec.restoreFrom: the newest backup of the cluster, unless another snapshot may be better.
@@ -67,7 +68,8 @@ record RecoverySnapshotRule(
                     + ", or set or correct spec.restoreFrom.schedule or before");
         }
         List<SnapshotInfo> newer = allowed.subList(0, allowed.indexOf(backups.getFirst()));
-        return objection(backups, newer, rule)
+        return objection(backups.getFirst(), newer, rule)
+                .or(() -> emptySuccessor(backups, complete))
                 .map(RecoverySnapshotRule::stop)
                 .orElseGet(() -> take(backups, newer, rule));
     }
@@ -97,8 +99,7 @@ record RecoverySnapshotRule(
         return snapshots.stream().filter(SnapshotContent::isComplete).toList();
     }
 
-    private Optional<String> objection(List<SnapshotInfo> backups, List<SnapshotInfo> newer, ClusterBackupRule rule) {
-        SnapshotInfo chosen = backups.getFirst();
+    private Optional<String> objection(SnapshotInfo chosen, List<SnapshotInfo> newer, ClusterBackupRule rule) {
         boolean isScheduleNamed = from.schedule() != null;
         PassedOverRule passedOver = new PassedOverRule(chosen, rule, isScheduleNamed, sizes);
         // A copy replaces no cluster, so it may follow a schedule that runs rarely.
@@ -117,9 +118,19 @@ record RecoverySnapshotRule(
                 return Optional.of(comparison(chosen, other, advantage.get()));
             }
         }
-        return from.before() == null
-                ? SuccessorRule.objection(chosen, backups, sizes::total, "spec.restoreFrom.before")
-                : Optional.empty();
+        return Optional.empty();
+    }
+
+    /** The lost cluster may have had another schedule, whose runs are not among the backups. */
+    private Optional<String> emptySuccessor(List<SnapshotInfo> backups, List<SnapshotInfo> complete) {
+        if (from.before() != null) {
+            return Optional.empty();
+        }
+        return Stream.of(backups, from.schedule() == null ? complete : backups)
+                .flatMap(others ->
+                        SuccessorRule.objection(backups.getFirst(), others, sizes::total, "spec.restoreFrom.before")
+                                .stream())
+                .findFirst();
     }
 
     private String comparison(SnapshotInfo chosen, SnapshotInfo other, String advantage) {

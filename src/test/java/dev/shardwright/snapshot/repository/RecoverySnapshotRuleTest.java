@@ -233,6 +233,15 @@ class RecoverySnapshotRuleTest {
     }
 
     @Test
+    void emptySuccessorHasAnotherSchedule() {
+        FakeSnapshot full = lost.run("daily", 0, NO_CACHE, "orders=500");
+        lost.writer = "empty";
+        lost.run("nightly", 4000, "* -tmp-*", "orders=1");
+        assertThat(lost.choice("").snapshot()).isNull();
+        assertThat(lost.choice("").message()).contains(full.name, "started empty");
+    }
+
+    @Test
     void nameOfTheResourceIsNotThatOfTheSnapshot() {
         FakeSnapshot manual = lost.manual("before-the-release", 0, ALL, "orders=120");
         RecoveryChoice choice = lost.choice("snapshot: before-the-release");
