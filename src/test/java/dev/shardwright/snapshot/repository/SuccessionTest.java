@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import static dev.shardwright.snapshot.repository.LostCluster.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -67,12 +66,12 @@ class SuccessionTest {
         taken("a", 1, "first", "here", 2);
         taken("b", 2, "lost", home, 2);
         spec(field);
-        world.recovery = new RecoveryState(Optional.of(from("")), true, false);
+        world.recovery = new RecoveryState(Optional.of(LostCluster.from("")), true, false);
         world.reconcile();
         assertThat(writes()).isFalse();
         assertThat(world.resource.getStatus().recovery().snapshot()).isEqualTo("b");
 
-        world.recovery = new RecoveryState(Optional.of(from("")), false, isRestored);
+        world.recovery = new RecoveryState(Optional.of(LostCluster.from("")), false, isRestored);
         world.reconcile();
         assertThat(writes()).isEqualTo(writes);
         assertThat(world.ready().getReason()).isEqualTo(writes ? "Verified" : "SecondWriter");
@@ -96,7 +95,7 @@ class SuccessionTest {
 
     @Test
     void unreadableRepositoryOffersNothing() {
-        world.recovery = new RecoveryState(Optional.of(from("")), true, false);
+        world.recovery = new RecoveryState(Optional.of(LostCluster.from("")), true, false);
         world.operator.lose("snapshots");
         world.reconcile();
         assertThat(world.resource.getStatus().recovery()).isNull();
