@@ -155,7 +155,13 @@ record RecoveryRule(
                     : step(State.StartedEmpty, none + ", so the cluster has started without data", false);
         }
         if (choice.snapshot() == null) {
-            return step(State.Waiting, choice.message() + GIVE_UP, true);
+            return step(
+                    State.Waiting,
+                    choice.message()
+                            + (restores.isEmpty()
+                                    ? ". To start with no data at all, remove spec.restoreFrom"
+                                    : GIVE_UP),
+                    true);
         }
         for (int attempt = 1; ; attempt++) {
             String name = Restore.recoveryPrefix(cluster.getMetadata().getName()) + choice.request() + "-" + attempt;

@@ -61,19 +61,20 @@ final class ClusterBackupRule {
                 .anyMatch(backup -> lastRuns.contains(backup) && !series(backup).equals(series(run)));
     }
 
-    /** The older snapshots that have indices which this one may have left out: the last one of each other selection. */
-    List<SnapshotInfo> olderWithOtherIndices(SnapshotInfo chosen) {
-        if (isWhole(chosen)) {
-            return List.of();
-        }
+    /**
+     * The last snapshot of each other selection, if it has indices that this one lacks. If this one is of the whole cluster,
+     * the additional indices of older snapshots count as deleted.
+     */
+    List<SnapshotInfo> withOtherIndices(SnapshotInfo chosen) {
+        Instant since = isWhole(chosen) ? start(chosen) : Instant.MIN;
         // Other clients can leave thousands of snapshots, of which no two are known to have the same selection.
-        Stream<SnapshotInfo> older = complete.stream()
+        Stream<SnapshotInfo> others = complete.stream()
                 .filter(other -> other.metadata().containsKey(SnapshotMetadata.SELECTION)
                         || series(other).isPresent()
                         || newestWhole.equals(Optional.of(other)))
-                .filter(other -> start(other).isBefore(start(chosen))
-                        && !selection(other).equals(selection(chosen)));
-        return SnapshotContent.newestOfEach(older).stream()
+                .filter(other ->
+                        !start(other).isBefore(since) && !selection(other).equals(selection(chosen)));
+        return SnapshotContent.newestOfEach(others).stream()
                 .filter(other -> !SnapshotContent.onlyIn(other, chosen).isEmpty())
                 .toList();
     }

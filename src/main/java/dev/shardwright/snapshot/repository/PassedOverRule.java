@@ -28,14 +28,14 @@ record PassedOverRule(SnapshotInfo chosen, ClusterBackupRule backups, boolean is
             return Optional.of("is " + lead.toHours() + " hours newer");
         }
         if (!isScheduleNamed && isOnlyRegularBackup(newer)) {
-            return Optional.of("is a newer run of a schedule");
+            return Optional.of("is newer, but its schedule saves only a part of the cluster");
         }
-        return gain(newer) > sizes.total(chosen) / 4 ? Optional.of("has much newer data") : Optional.empty();
+        return gain(newer) > sizes.total(chosen) / 4 ? Optional.of("has much more data") : Optional.empty();
     }
 
-    /** What speaks for an older snapshot with other indices. It can have the only copy of an excluded archive. */
-    Optional<String> forOlder(SnapshotInfo older) {
-        return !isScheduleNamed && sizes.total(older) > 2 * sizes.total(chosen)
+    /** What speaks for a snapshot with other indices. It can have the only copy of an excluded archive. */
+    Optional<String> forOtherIndices(SnapshotInfo other) {
+        return !isScheduleNamed && sizes.total(other) > 2 * sizes.total(chosen)
                 ? Optional.of("is more than twice as large")
                 : Optional.empty();
     }

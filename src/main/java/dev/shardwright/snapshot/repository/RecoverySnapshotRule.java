@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,8 @@ record RecoverySnapshotRule(
         if (backups.isEmpty()) {
             return stop("none of the " + newestFirst.size() + " snapshots is a complete one of "
                     + (from.schedule() == null ? "the whole cluster" : "the schedule " + from.schedule())
-                    + (from.before() == null ? "" : " that had ended at " + from.before()) + ". The newest are "
+                    + (from.before() == null ? "" : " that had ended at " + from.before())
+                    + ". The newest of each selection are "
                     + candidates(SnapshotContent.newestOfEach(newestFirst.stream())) + ". " + CHOOSE
                     + ", or set or correct spec.restoreFrom.schedule or before");
         }
@@ -108,14 +110,14 @@ record RecoverySnapshotRule(
                     SnapshotContent.newestOfEach(newer.stream().filter(SnapshotContent::hasData))) {
                 Optional<String> advantage = passedOver.forNewer(other);
                 if (advantage.isPresent()) {
-                    return Optional.of(comparison(chosen, other, advantage.get()));
+                    return Optional.of(comparison(chosen, other, advantage.get(), rule));
                 }
             }
         }
-        for (SnapshotInfo other : rule.olderWithOtherIndices(chosen)) {
-            Optional<String> advantage = passedOver.forOlder(other);
+        for (SnapshotInfo other : rule.withOtherIndices(chosen)) {
+            Optional<String> advantage = passedOver.forOtherIndices(other);
             if (advantage.isPresent()) {
-                return Optional.of(comparison(chosen, other, advantage.get()));
+                return Optional.of(comparison(chosen, other, advantage.get(), rule));
             }
         }
         return Optional.empty();
@@ -133,9 +135,27 @@ record RecoverySnapshotRule(
                 .findFirst();
     }
 
-    private String comparison(SnapshotInfo chosen, SnapshotInfo other, String advantage) {
+    private String comparison(SnapshotInfo chosen, SnapshotInfo other, String advantage, ClusterBackupRule rule) {
         return "no snapshot is plainly the best one. (1) " + beside(chosen, other) + ". (2) " + beside(other, chosen)
-                + ". The second " + advantage + ". " + CHOOSE;
+                + ". The second " + advantage
+                + elsewhere(rule, chosen, SnapshotContent.names(other))
+                        .map(". Both lack "::concat)
+                        .orElse("")
+                + ". " + CHOOSE + ". To always prefer one schedule, name it in spec.restoreFrom.schedule";
+    }
+
+    /** The indices that the chosen snapshot lacks, each with the newest snapshot that has it. */
+    private static Optional<String> elsewhere(ClusterBackupRule rule, SnapshotInfo chosen, Set<String> except) {
+        Set<String> named = new HashSet<>(except);
+        List<String> places = new ArrayList<>();
+        for (SnapshotInfo other : rule.withOtherIndices(chosen)) {
+            Set<String> names = SnapshotContent.onlyIn(other, chosen);
+            names.removeAll(named);
+            if (named.addAll(names)) {
+                places.add(listed(names) + " (in " + ShortText.of(other.name(), 255) + ")");
+            }
+        }
+        return places.isEmpty() ? Optional.empty() : Optional.of(ShortList.of(places, SHOWN));
     }
 
     private String beside(SnapshotInfo snapshot, SnapshotInfo other) {
@@ -155,10 +175,7 @@ record RecoverySnapshotRule(
         if (SnapshotMetadata.hasOnlyExclusions(chosen)) {
             notes.add("The snapshot was taken with exclusions in spec.indices");
         }
-        rule.olderWithOtherIndices(chosen).stream()
-                .limit(SHOWN)
-                .forEach(older -> notes.add("The older snapshot " + describe(older) + " also has "
-                        + listed(SnapshotContent.onlyIn(older, chosen))));
+        elsewhere(rule, chosen, Set.of()).ifPresent(list -> notes.add("Not in this snapshot: " + list));
         if (!newer.isEmpty()) {
             notes.add("The newer snapshot " + describe(newer.getFirst()) + " was not restored");
         }

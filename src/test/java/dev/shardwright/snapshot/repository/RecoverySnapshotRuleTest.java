@@ -242,6 +242,21 @@ class RecoverySnapshotRuleTest {
     }
 
     @Test
+    void eachMissingIndexIsNamedOnceWithItsNewestSnapshot() {
+        lost.manual("old", 0, ALL, "orders=100 cache-1=5");
+        FakeSnapshot stale = lost.run("audit", 1, "audit-*", "audit-1=40");
+        FakeSnapshot run = lost.run("main", 2, "* -cache-* -audit-*", "orders=500");
+        lost.manual("between", 3, "audit-1", "audit-1=42");
+        FakeSnapshot newest = lost.run("audit", 4, "audit-*", "audit-1=45");
+        lost.run("main", 5, "* -cache-* -audit-*", "orders=500");
+
+        assertThat(lost.choice("").message()).contains("audit-1 (in " + newest.name, "spec.restoreFrom.schedule");
+        assertThat(lost.choice("snapshot: " + run.name).message())
+                .contains("audit-1 (in " + newest.name, "cache-1 (in old-")
+                .doesNotContain(stale.name, "between");
+    }
+
+    @Test
     void nameOfTheResourceIsNotThatOfTheSnapshot() {
         FakeSnapshot manual = lost.manual("before-the-release", 0, ALL, "orders=120");
         RecoveryChoice choice = lost.choice("snapshot: before-the-release");
