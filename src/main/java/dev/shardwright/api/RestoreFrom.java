@@ -53,6 +53,11 @@ public record RestoreFrom(
         Wait
     }
 
+    /** What a cluster without this field would ask of a repository. */
+    public static RestoreFrom defaults(HasMetadata repository) {
+        return new RestoreFrom(new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null);
+    }
+
     public boolean names(HasMetadata repository) {
         return repositoryRef.name().equals(repository.getMetadata().getName());
     }

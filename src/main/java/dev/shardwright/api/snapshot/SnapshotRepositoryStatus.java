@@ -62,6 +62,9 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("What it has for spec.restoreFrom, while its cluster waits for the data.")
         RecoveryChoice recovery,
 
+        @JsonPropertyDescription("What a recovery of its cluster from this repository would bring back now.")
+        RecoveryPoint recoveryPoint,
+
         @JsonPropertyDescription(
                 "Ready: registered, verified by every node of the cluster, and its snapshots can be read."
                         + " Trusted: False while all its snapshots are in doubt, otherwise absent."

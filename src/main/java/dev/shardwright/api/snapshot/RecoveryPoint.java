@@ -1,0 +1,75 @@
+package dev.shardwright.api.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collection;
+import java.util.List;
+
+/** What a recovery would bring back if the cluster were lost now. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
+public record RecoveryPoint(
+        @JsonPropertyDescription("The SnapshotRepository from which the recovery would restore.")
+        String repository,
+
+        @JsonPropertyDescription("Digest of the cluster UUID and of spec.restoreFrom.")
+        String request,
+
+        @JsonPropertyDescription("Restores: it would take the snapshot. Stops: it would wait for a user. StartsEmpty:"
+                + " the repository has no snapshot. Unknown: the repository or the cluster could not be read.")
+        Outcome outcome,
+
+        @JsonPropertyDescription("The snapshot that it would take, by its name in the repository.")
+        String snapshot,
+
+        @JsonPropertyDescription("When that snapshot began (RFC 3339). Later changes would be lost.")
+        String startedAt,
+
+        @JsonPropertyDescription("What would not come back, although nobody has excluded it.")
+        Parts missing,
+
+        @JsonPropertyDescription("What would not come back, because a manifest excludes it.")
+        Parts excluded,
+
+        @JsonPropertyDescription("What would not come back, because it is newer than the snapshot.")
+        Parts newer,
+
+        @JsonPropertyDescription("The snapshots that were skipped, because they cannot be read.")
+        Parts unreadable,
+
+        @JsonPropertyDescription("The result in words.") String message,
+
+        @JsonPropertyDescription("What you should do before a loss. Absent if nothing is needed.")
+        String action) {
+
+    /** What the recovery would do. */
+    public enum Outcome {
+        Restores,
+        Stops,
+        StartsEmpty,
+        Unknown
+    }
+
+    /** A list that can be too long for a status. */
+    public record Parts(
+            @JsonPropertyDescription("How many there are.") Integer count,
+
+            @JsonPropertyDescription("The first 20 of them.")
+            List<String> names) {
+
+        private static final int SHOWN = 20;
+
+        public Parts {
+            names = Copies.of(names);
+        }
+
+        /** Null if there is none. */
+        public static Parts of(Collection<String> all) {
+            return all.isEmpty()
+                    ? null
+                    : new Parts(all.size(), all.stream().limit(SHOWN).toList());
+        }
+    }
+}
