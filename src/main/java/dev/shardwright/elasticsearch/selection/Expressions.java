@@ -26,13 +26,18 @@ public record Expressions(List<String> list) {
      * @param aliases select it by their full names, and exclude it by patterns too
      */
     public boolean selects(String name, List<String> aliases, boolean hidden) {
-        boolean in = list.isEmpty() && !hidden;
+        return selects(name, aliases, hidden, false);
+    }
+
+    /** @param byDefault whether an empty list and the entry {@code *} select it even if it is hidden */
+    boolean selects(String name, List<String> aliases, boolean hidden, boolean byDefault) {
+        boolean in = list.isEmpty() && (!hidden || byDefault);
         for (String expression : list) {
             if (expression.startsWith("-")) {
                 String out = expression.substring(1);
                 in = in && Stream.concat(Stream.of(name), aliases.stream()).noneMatch(n -> Wildcards.match(out, n));
             } else {
-                in = in || matches(expression, name, hidden) || aliases.contains(expression);
+                in = in || (byDefault && expression.equals("*")) || matches(expression, name, hidden) || aliases.contains(expression);
             }
         }
         return in;

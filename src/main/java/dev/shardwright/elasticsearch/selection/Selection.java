@@ -67,11 +67,21 @@ public record Selection(
 
     /** Asks a cluster what these expressions select. */
     public static Reply<Outcome<Selection>> on(DataApi api, Expressions wanted) {
+        return on(api, wanted, Selection::of);
+    }
+
+    /** Decides from what a cluster has, for example {@link #of} or {@link #forBackup}. */
+    public interface Rule<T> {
+        T apply(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features);
+    }
+
+    /** Asks a cluster what these expressions select by this rule. */
+    public static <T> Reply<Outcome<T>> on(DataApi api, Expressions wanted, Rule<T> rule) {
         return Requests.untilRefusal(requests -> {
             IndexList indices = requests.accepted(api.listIndices());
             var streams = requests.answer(api.dataStreams());
             boolean hasFeatures = requests.answer(hasFeatures(api, indices));
-            return of(wanted, indices, streams, hasFeatures);
+            return rule.apply(wanted, indices, streams, hasFeatures);
         });
     }
 
@@ -98,6 +108,60 @@ public record Selection(
      * @param features whether the server stores system indices only with their feature: then no pattern selects them
      */
     public static Selection of(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+        return of(wanted, list, streams, features, Set.of());
+    }
+
+    /**
+     * What a Snapshot with these spec.indices saves. An empty list and the entry {@code *} also select the hidden data of
+     * users. Test copies are never selected: the snapshot would fail if they were deleted in the meantime.
+     */
+    public static Selection forBackup(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+        Set<String> copies = testCopies(list, streams);
+        return of(
+                wanted,
+                new IndexList(
+                        list.readable().stream().filter(i -> !copies.contains(i.name())).toList(),
+                        list.unreadable().stream().filter(i -> !copies.contains(i.name())).toList()),
+                streams.stream().filter(s -> !copies.contains(s.name())).toList(),
+                features,
+                dataOfUsers(list, streams));
+    }
+
+    /** The indices of a data stream are copies only together with it. */
+    private static Set<String> testCopies(IndexList list, List<DataStreamInfo> streams) {
+        Set<String> copies = new HashSet<>();
+        Candidate.of(list).stream().map(Candidate::name).filter(NoUserData::hasNameOfCopy).forEach(copies::add);
+        list.readable().stream().filter(NoUserData::hasMarkOfCopy).forEach(i -> copies.add(i.name()));
+        for (DataStreamInfo stream : streams) {
+            if (NoUserData.hasNameOfCopy(stream.name()) || (!stream.all().isEmpty() && copies.containsAll(stream.all()))) {
+                copies.add(stream.name());
+                copies.addAll(stream.all());
+            } else {
+                stream.all().forEach(copies::remove);
+            }
+        }
+        return copies;
+    }
+
+    /** If the server does not report its system indices, each name with a dot may be one, and would fail the snapshot. */
+    private static Set<String> dataOfUsers(IndexList list, List<DataStreamInfo> streams) {
+        Set<String> names = new HashSet<>();
+        Candidate.of(list).stream()
+                .filter(i -> !i.system() && !NoUserData.isServerLog(i.name(), i.hidden()))
+                .forEach(i -> names.add(i.name()));
+        list.readable().stream()
+                .filter(i -> i.system().isEmpty() && isDotted(i.name()))
+                .forEach(i -> names.remove(i.name()));
+        for (DataStreamInfo stream : streams) {
+            stream.all().forEach(names::remove);
+            if (!stream.system() && !NoUserData.isServerLog(stream.name(), stream.hidden())) {
+                names.add(stream.name());
+            }
+        }
+        return names;
+    }
+
+    private static Selection of(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features, Set<String> byDefault) {
         List<Candidate> indices = Candidate.of(list);
         return features
                 ? of(
@@ -107,8 +171,8 @@ public record Selection(
                         streams.stream().filter(s -> !s.system()).toList(),
                         names(
                                 indices.stream().filter(Candidate::system).toList(),
-                                streams.stream().filter(DataStreamInfo::system).toList()))
-                : of(wanted, list, indices, streams, Set.of());
+                                streams.stream().filter(DataStreamInfo::system).toList()), byDefault)
+ : of(wanted, list, indices, streams, Set.of(), byDefault);
     }
 
     private static Selection of(
@@ -116,16 +180,16 @@ public record Selection(
             IndexList list,
             List<Candidate> indices,
             List<DataStreamInfo> streams,
-            Set<String> system) {
+            Set<String> system, Set<String> byDefault) {
         Set<String> ofAnyStream =
                 streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<DataStreamInfo> chosenStreams = streams.stream()
-                .filter(s -> wanted.selects(s.name(), isOfElasticsearch(s)))
+                .filter(s -> wanted.selects(s.name(), List.of(), isHidden(s), byDefault.contains(s.name())))
                 .toList();
         Set<String> ofChosenStreams =
                 chosenStreams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         Set<String> plain = wanted.plainNames().collect(Collectors.toSet());
-        Predicate<Candidate> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream));
+        Predicate<Candidate> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream), byDefault.contains(i.name()));
         Set<String> chosen = indices.stream()
                 .filter(i -> ofChosenStreams.contains(i.name()) || byName.test(i))
                 .map(Candidate::name)
@@ -163,8 +227,8 @@ public record Selection(
     }
 
     /** A data stream that a user has hidden stays in every backup: leaving it out must be the user's decision. */
-    private static boolean isOfElasticsearch(DataStreamInfo stream) {
-        return isDotted(stream.name()) || (stream.hidden() && stream.name().startsWith("ilm-history-"));
+    private static boolean isHidden(DataStreamInfo stream) {
+        return isDotted(stream.name()) || NoUserData.isServerLog(stream.name(), stream.hidden());
     }
 
     private static boolean isDotted(String name) {

@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
@@ -98,5 +99,44 @@ class SelectionTest {
         assertThat(Selection.of(new Expressions(List.of("*", "-odd")), all, List.of(), true)
                         .unreadable())
                 .isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "                | .alerts,.items-1,ilm-history-mine,quiet,test-results",
+                "*,-.alerts,-q*  | .items-1,ilm-history-mine,test-results",
+                "*,-.items       | .alerts,ilm-history-mine,quiet,test-results",
+                "*,-.*           | ilm-history-mine,quiet,test-results",
+                "*,.*            | .alerts,.items-1,.slm-history-5,.unknown,ilm-history-mine,quiet,test-results",
+                "test-*,q*,s*    | test-results",
+                "*,-*            |",
+            })
+    void aBackupHasAllDataOfUsersAndNoTestCopies(String list, String names) {
+        List<IndexDetails> indices = List.of(
+                index("test-results", false, Optional.of(false)),
+                index("quiet", true, Optional.of(false)),
+                index(".items-1", false, Optional.of(false), ".items"),
+                index(".ds-.alerts-1", true, Optional.of(false)),
+                index(".security-7", true, Optional.of(true)),
+                index(".unknown", true, Optional.empty()),
+                index(".slm-history-5", true, Optional.of(false)),
+                index("ilm-history-mine", false, Optional.of(false)),
+                index(".ds-shardwright-drill-1-logs-2", true, Optional.of(false)),
+                copy("shardwright-proof-1"),
+                copy("test-orders"),
+                copy(".ds-test-logs-1"));
+        List<DataStreamInfo> streams = List.of(
+                new DataStreamInfo(".alerts", List.of(".ds-.alerts-1"), List.of(), true, false),
+                new DataStreamInfo("ilm-history-7", List.of(), List.of(), true, false),
+                new DataStreamInfo("shardwright-drill-1-logs", List.of(".ds-shardwright-drill-1-logs-2")),
+                new DataStreamInfo("test-logs", List.of(".ds-test-logs-1")));
+        assertThat(Selection.forBackup(new Expressions(split(list)), new IndexList(indices, List.of()), streams, true).names())
+                .containsExactlyElementsOf(split(names));
+    }
+
+    private static IndexDetails copy(String name) {
+        return new IndexDetails(name, "u", true, false, Optional.of(false), 1, 1, 0, List.of(), Map.of(NewRestore.COPY_OF, "uid"));
     }
 }
