@@ -14,7 +14,14 @@ public record RecoveryStatus(
         @JsonPropertyDescription("Name of the Restore.") String restore,
 
         @JsonPropertyDescription("The progress and the time left, or the result.")
-        String message) {
+        String message,
+
+        @JsonPropertyDescription("How many of its Restores have failed. After each, the snapshot is chosen anew.")
+        Integer failedAttempts) {
+
+    public RecoveryStatus(State state, String restore, String message) {
+        this(state, restore, message, null);
+    }
 
     /** The steps of a recovery. */
     public enum State {

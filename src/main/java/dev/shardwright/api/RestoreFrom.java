@@ -1,5 +1,7 @@
 package dev.shardwright.api;
 
+import java.util.Objects;
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.snapshot.ObjectName;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -32,7 +34,7 @@ public record RestoreFrom(
 
         @Size(min = 1, max = 255)
         @JsonPropertyDescription(
-                "Name of the complete snapshot to restore, as it is in the repository. It overrides schedule and before."
+                "Name of the snapshot to restore, as it is in the repository. It overrides schedule and before."
                         + " Remove it after the recovery, or the next one also goes back to this snapshot.")
         String snapshot,
 
@@ -56,6 +58,16 @@ public record RestoreFrom(
     /** What a cluster without this field would ask of a repository. */
     public static RestoreFrom defaults(HasMetadata repository) {
         return new RestoreFrom(new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null);
+    }
+
+    /** @param isCopy whether the repository is read-only */
+    public boolean waitsIfNone(boolean isCopy) {
+        return ifNone == null ? (isCopy || snapshot != null) : ifNone == IfNone.Wait;
+    }
+
+    /** @param isCopy whether the repository is read-only */
+    public boolean restoresFeature(String feature, boolean isCopy) {
+        return Objects.requireNonNullElse(includeSecurity, !isCopy) || !Set.of("security", "fleet").contains(feature);
     }
 
     public boolean names(HasMetadata repository) {

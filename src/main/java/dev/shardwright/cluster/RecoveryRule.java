@@ -46,7 +46,7 @@ record RecoveryRule(
     /** A restore also fails if a node stops or the storage is away. */
     private static final int ATTEMPTS = 3;
 
-    private static final Set<String> WITH_CREDENTIALS = Set.of("security", "fleet");
+    
     private static final String SUCCEEDED = "Succeeded";
     private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom";
 
@@ -107,7 +107,7 @@ record RecoveryRule(
                 .map(choice -> follow(choice, from, repository))
                 .orElseGet(() -> step(
                         State.Waiting,
-                        "SnapshotRepository " + from.repositoryRef().name() + " has not been read yet"
+                        "SnapshotRepository " + from.repositoryRef().name() + (failedAttempts() == 0 ? " has not been read yet" : " is read again after a failed attempt")
                                 + Conditions.find(repository, "Ready")
                                         .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
                                         .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
@@ -126,13 +126,19 @@ record RecoveryRule(
         return choice.message() == null ? "" : ". " + choice.message();
     }
 
-    /** Only the result of a successful read counts: a repository that cannot be read is never empty. */
-    private static Optional<RecoveryChoice> currentChoice(SnapshotRepository repository, String request) {
+    /** Only a successful read since the last attempt counts: a repository that cannot be read is never empty. */
+    private Optional<RecoveryChoice> currentChoice(SnapshotRepository repository, String request) {
         return Conditions.find(repository, "Ready")
                 .filter(ready -> ConnectionReason.ClusterRestoring.isOf(ready)
                         && repository.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
                 .map(ready -> repository.getStatus().recovery())
-                .filter(choice -> request.equals(choice.request()));
+                .filter(choice -> request.equals(choice.request()))
+                // Releases up to 8fb973cb did not write the number.
+                .filter(choice -> choice.failedAttempts() == null || choice.failedAttempts() == failedAttempts());
+    }
+
+    private int failedAttempts() {
+        return (int) restores.stream().filter(restore -> restore.hasFinished() && !Conditions.isTrue(restore, SUCCEEDED)).count();
     }
 
     private Step follow(RecoveryChoice choice, RestoreFrom from, SnapshotRepository repository) {
@@ -145,9 +151,7 @@ record RecoveryRule(
                         none + ", but an earlier attempt found one. Check its bucket and path" + GIVE_UP,
                         true);
             }
-            return (from.ifNone() == null
-                            ? (isCopy || from.snapshot() != null)
-                            : from.ifNone() == RestoreFrom.IfNone.Wait)
+            return from.waitsIfNone(isCopy)
                     ? step(
                             State.Waiting,
                             none + ". Check its bucket and path, take one, or set spec.restoreFrom.ifNone: StartEmpty",
@@ -170,21 +174,21 @@ record RecoveryRule(
                     .findFirst();
             if (failed.isEmpty()) {
                 return new Step(
-                        new RecoveryStatus(
-                                State.Restoring, name, "starting the restore of snapshot " + choice.snapshot()),
+                        status(State.Restoring, name, "starting the restore of snapshot " + choice.snapshot()),
                         false,
                         Optional.of(restore(name, choice, from, isCopy)));
             }
-            if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), repository)) {
+            if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), choice, repository)) {
                 return step(State.Waiting, failed.get(), failure(failed.get(), choice, from), true);
             }
         }
     }
 
-    private static boolean mayPassNextTime(Restore failed, SnapshotRepository repository) {
+    private static boolean mayPassNextTime(Restore failed, RecoveryChoice choice, SnapshotRepository repository) {
+        boolean isReplaced = !choice.snapshot().equals(failed.getSpec().snapshot());
         return repository.getStatus().doubt() == null
                 && Conditions.find(failed, SUCCEEDED)
-                        .filter(SnapshotReason.RestoreFailed::isOf)
+                        .filter(result -> SnapshotReason.RestoreFailed.isOf(result) || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
                         .isPresent();
     }
 
@@ -202,7 +206,7 @@ record RecoveryRule(
     }
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
-        boolean withSecurity = Objects.requireNonNullElse(from.includeSecurity(), !isCopy);
+        
         Restore restore = new Restore();
         restore.setMetadata(Ownership.metadata(cluster, name).build());
         restore.setSpec(RestoreSpecBuilder.builder()
@@ -218,9 +222,10 @@ record RecoveryRule(
                                         .toList())
                 .includeGlobalState(choice.globalState())
                 .featureStates(choice.featureStates().stream()
-                        .filter(feature -> withSecurity || !WITH_CREDENTIALS.contains(feature))
+                        .filter(feature -> from.restoresFeature(feature, isCopy))
                         .toList())
-                .lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
+                .partial(choice.partial())
+.lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
                 .verification(choice.counted() ? Verification.Counts : Verification.None)
                 .build());
         return restore;
@@ -249,12 +254,16 @@ record RecoveryRule(
                 .flatMap(from -> repositories.stream().filter(from::names).findFirst());
     }
 
-    private static Step step(State state, String message, boolean isBlocked) {
-        return new Step(new RecoveryStatus(state, null, message), isBlocked, Optional.empty());
+    private RecoveryStatus status(State state, String restore, String message) {
+        return new RecoveryStatus(state, restore, message, state.isOpen() && failedAttempts() > 0 ? failedAttempts() : null);
     }
 
-    private static Step step(State state, Restore restore, String message, boolean isBlocked) {
+    private Step step(State state, String message, boolean isBlocked) {
+        return new Step(status(state, null, message), isBlocked, Optional.empty());
+    }
+
+    private Step step(State state, Restore restore, String message, boolean isBlocked) {
         return new Step(
-                new RecoveryStatus(state, restore.getMetadata().getName(), message), isBlocked, Optional.empty());
+                status(state, restore.getMetadata().getName(), message), isBlocked, Optional.empty());
     }
 }

@@ -13,9 +13,14 @@ import java.util.Optional;
  *
  * @param from spec.restoreFrom, if the cluster has formed with it and still has it
  * @param isOpen whether the data is not back yet
+ * @param declared spec.restoreFrom, which the next recovery would follow
  */
-public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
+public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored, Optional<RestoreFrom> declared, int failedAttempts) {
     public static final RecoveryState NONE = new RecoveryState(Optional.empty(), false, false);
+
+    public RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
+        this(from, isOpen, isRestored, from, 0);
+    }
 
     static RecoveryState of(ReconcileResult result) {
         return new RecoveryState(
@@ -27,7 +32,9 @@ public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean 
                         && result.additions()
                                 .recovery()
                                 .filter(recovery -> recovery.state() == RecoveryStatus.State.Restored)
-                                .isPresent());
+                                .isPresent(),
+ Optional.ofNullable(result.cluster().getSpec().restoreFrom()),
+ result.additions().recovery().map(RecoveryStatus::failedAttempts).orElse(0));
     }
 
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */

@@ -46,8 +46,8 @@ public final class SnapshotMetadata {
     private SnapshotMetadata() {}
 
     /** The schedule that has taken a snapshot. */
-    public static Optional<String> schedule(SnapshotInfo snapshot) {
-        return Optional.of(OF_SCHEDULE.matcher(snapshot.name()))
+    public static Optional<String> schedule(String snapshot) {
+        return Optional.of(OF_SCHEDULE.matcher(snapshot))
                 .filter(Matcher::matches)
                 .map(name -> name.group(1));
     }
@@ -90,7 +90,7 @@ public final class SnapshotMetadata {
                 snapshot.name(),
                 snapshot.start().orElse(unknownStart),
                 Optional.ofNullable(snapshot.metadata().get(SELECTION)),
-                schedule(snapshot).isPresent(),
+                schedule(snapshot.name()).isPresent(),
                 Set.copyOf(snapshot.indices()));
     }
 }

@@ -348,11 +348,12 @@ final class FakeSearch implements AutoCloseable {
                     list(body.path("indices")), true, true, false, List.of(), texts(body.path("metadata")));
             return Answer.of(cluster.startSnapshot(repository, name, wanted), done -> DONE);
         }
-        if (name.equals("_all")) {
-            return Answer.of(
-                    cluster.snapshots(repository),
-                    all -> Map.of(
-                            "snapshots", all.stream().map(FakeSearch::info).toList()));
+        if (name.equals("_all") || name.contains(",")) {
+            List<String> names = List.of(name.split(",", -1));
+            return ok(Map.of("snapshots", cluster.snapshots.values().stream()
+                    .filter(one -> name.equals("_all") || names.contains(one.name))
+                    .map(one -> info(one.info(cluster.clock.instant())))
+                    .toList()));
         }
         FakeSnapshot snapshot = cluster.snapshots.get(name);
         if (snapshot == null) {

@@ -139,7 +139,7 @@ class SimulatedAnswersTest {
 
         assertThat(value(api.repository("backups"))).isPresent();
         assertThat(value(Outcome.required(api.verifyRepository("backups")))).hasSameSizeAs(PODS);
-        assertThat(value(Outcome.required(api.newestSnapshots("backups", 1)))).isEmpty();
+        assertThat(value(Outcome.required(api.listSnapshots("backups")))).isEmpty();
     }
 
     private void assertPolled(int indices) {

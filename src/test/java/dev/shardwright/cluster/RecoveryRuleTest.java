@@ -91,6 +91,20 @@ class RecoveryRuleTest {
                 .doesNotContain("of new");
     }
 
+    @ParameterizedTest
+    @CsvSource({"RestoreFailed", "SnapshotMissing"})
+    void eachAttemptChoosesAnew(String reason) {
+        SnapshotRepository before = repository(true, "ClusterRestoring", "snapshots: 2, snapshot: deleted, failedAttempts: 0");
+        end(next(before), "False", reason);
+        assertThat(next(before).create()).isEmpty();
+        assertThat(next(before).status().failedAttempts()).isEqualTo(1);
+
+        SnapshotRepository after = repository(true, "ClusterRestoring", "snapshots: 2, snapshot: next, failedAttempts: 1");
+        assertThat(next(after).create().orElseThrow().getSpec().snapshot()).isEqualTo("next");
+        restores.clear();
+        assertThat(next(after).create()).as("after the user has deleted the Restore").isEmpty();
+    }
+
     @Test
     void onlyACurrentAndSuccessfulReadMeansEmpty() {
         SnapshotRepository edited = repository(false, "ClusterRestoring", "snapshots: 0");

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch;
 
+import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.answer.Done;
@@ -60,7 +61,7 @@ class HttpDataTest extends OneDataServerTest {
 
     @Test
     void theListOfUuidsReadsNoFileOfASnapshotAndCanBeEmpty() {
-        server.answers(200, "{\"snapshots\":[{\"uuid\":\"a\"}]}");
+        server.answers(200, "{\"snapshots\":[{\"snapshot\":\"n\",\"uuid\":\"a\"}]}");
         assertThat(acceptedValue(api.snapshotUuids("r"))).containsExactly("a");
         assertThat(server.sent()).singleElement().asString().contains("verbose=false");
         server.answers(200, "{}");
@@ -152,7 +153,7 @@ class HttpDataTest extends OneDataServerTest {
                         new FailedShard("a", 2, Optional.empty(), "")),
                 Map.of("shardwright.dev/uid", "x-y"));
         assertThat(acceptedValue(api.snapshot("r", "nightly-1"))).contains(partial);
-        assertThat(acceptedValue(api.snapshots("r"))).containsExactly(partial);
+        assertThat(acceptedValue(api.snapshotSummaries("r", List.of("nightly-1", "gone")))).containsExactly(FakeCatalog.summary(partial));
     }
 
     @Test
@@ -178,7 +179,7 @@ class HttpDataTest extends OneDataServerTest {
     @Test
     void aRepositoryWithoutSnapshots() {
         server.answers(200, "{\"snapshots\":[],\"total\":0,\"remaining\":0}");
-        assertThat(acceptedValue(api.snapshots("r"))).isEmpty();
+        assertThat(acceptedValue(api.listSnapshots("r"))).isEmpty();
     }
 
     @Test
@@ -268,7 +269,7 @@ class HttpDataTest extends OneDataServerTest {
                 name -> api -> api.startSnapshot(name, "s", SnapshotCalls.NEW),
                 name -> api -> api.startSnapshot("r", name, SnapshotCalls.NEW),
                 name -> api -> api.snapshot("r", name),
-                name -> api -> api.snapshots(name),
+                name -> api -> api.listSnapshots(name),
                 name -> api -> api.progress("r", name),
                 name -> api -> api.deleteSnapshot(name, "s"),
                 name -> api -> api.deleteSnapshot("r", name),

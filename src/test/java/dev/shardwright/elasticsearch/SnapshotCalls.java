@@ -65,11 +65,6 @@ final class SnapshotCalls {
                         "GET /_snapshot/r/nightly-1?master_timeout=3s ",
                         SnapshotAnswers.PARTIAL_8_19),
                 slow(
-                        "snapshots",
-                        api -> api.snapshots("r"),
-                        "GET /_snapshot/r/_all?master_timeout=3s ",
-                        SnapshotAnswers.PARTIAL_8_19),
-                slow(
                         "progress",
                         api -> api.progress("r", "nightly-1"),
                         "GET /_snapshot/r/nightly-1/_status?master_timeout=3s&filter_path=snapshots.snapshot,"

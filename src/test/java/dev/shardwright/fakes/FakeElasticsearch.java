@@ -1,5 +1,7 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -301,22 +303,29 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
         return repositories.containsKey(repository)
-                ? accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.info(clock.instant())))
+                ? accepted(Optional.ofNullable(snapshots.get(name)).filter(s -> !s.unreadable).map(s -> s.info(clock.instant())))
                 : noRepository(repository);
     }
 
     @Override
-    public Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository) {
-        return newestSnapshots(repository, Integer.MAX_VALUE);
+    public Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
+        return accepted(snapshots.values().stream()
+                .map(s -> s.info(clock.instant()))
+                .map(info -> new ListedSnapshot(info.name(), info.uuid(), Optional.of(info.state())))
+                .toList());
     }
 
     @Override
-    public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
-        return accepted(snapshots.values().stream()
-                .sorted(Comparator.comparing((FakeSnapshot s) -> s.start).reversed())
-                .limit(most)
-                .map(s -> s.info(clock.instant()))
-                .toList());
+    public Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
+        return accepted(names.stream().map(snapshots::get).filter(s -> s != null && !s.unreadable).map(s -> s.summary(clock.instant())).toList());
+    }
+
+    @Override
+    public Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start) {
+        List<FakeSnapshot> since = snapshots.values().stream().filter(s -> !s.start.isBefore(start)).toList();
+        return since.stream().anyMatch(s -> s.unreadable)
+                ? refused(404, "snapshot_missing_exception", "a snapshot is missing")
+                : accepted(since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet()));
     }
 
     @Override

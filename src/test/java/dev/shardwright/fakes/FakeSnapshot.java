@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
@@ -31,6 +32,9 @@ public final class FakeSnapshot {
     public SnapshotInfo.State outcome = SnapshotInfo.State.SUCCESS;
     /** Why it has failed. */
     public String reason = "";
+
+    /** Whether its file in the root of the repository is gone. It is still listed. */
+    public boolean unreadable;
 
     public FakeSnapshot(String name, Map<String, String> metadata, Instant start, Instant end) {
         this.name = name;
@@ -78,6 +82,10 @@ public final class FakeSnapshot {
                 isRunning ? List.of() : missing,
                 metadata,
                 features);
+    }
+
+    public SnapshotSummary summary(Instant now) {
+        return FakeCatalog.summary(info(now));
     }
 
     /** Reports one shard per index. The shards are copied one after another. */

@@ -13,11 +13,17 @@ public record RecoveryChoice(
         @JsonPropertyDescription("Digest of the cluster UUID and of spec.restoreFrom.")
         String request,
 
+        @JsonPropertyDescription("How many Restores of the recovery had failed when the repository was read.")
+        Integer failedAttempts,
+
         @JsonPropertyDescription("How many snapshots the repository has, in any state.")
         Integer snapshots,
 
         @JsonPropertyDescription("The snapshot to restore. Absent if none fits.")
         String snapshot,
+
+        @JsonPropertyDescription("Whether it lacks shards. Such a snapshot is restored only by its name.")
+        Boolean partial,
 
         @JsonPropertyDescription("Whether it has the global state.")
         Boolean globalState,
@@ -37,6 +43,7 @@ public record RecoveryChoice(
         String message) {
 
     public RecoveryChoice {
+        partial = Boolean.TRUE.equals(partial);
         globalState = Boolean.TRUE.equals(globalState);
         featureStates = Copies.of(featureStates);
         counted = Boolean.TRUE.equals(counted);

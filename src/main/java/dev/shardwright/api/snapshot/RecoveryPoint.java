@@ -27,6 +27,12 @@ public record RecoveryPoint(
         @JsonPropertyDescription("When that snapshot began (RFC 3339). Later changes would be lost.")
         String startedAt,
 
+        @JsonPropertyDescription("The newest complete snapshot that the repository had at this decision.")
+        String newest,
+
+        @JsonPropertyDescription("The snapshots that spec.restoreFrom would take or offer. No retention deletes them.")
+        List<String> kept,
+
         @JsonPropertyDescription("What would not come back, although nobody has excluded it.")
         Parts missing,
 
@@ -43,6 +49,10 @@ public record RecoveryPoint(
 
         @JsonPropertyDescription("What you should do before a loss. Absent if nothing is needed.")
         String action) {
+
+    public RecoveryPoint {
+        kept = Copies.of(kept);
+    }
 
     /** What the recovery would do. */
     public enum Outcome {

@@ -94,7 +94,8 @@ public final class ExactNameClient {
         return Reply.answer(new Accepted<>(List.copyOf(all)));
     }
 
-    private static boolean isSafe(List<String> names) {
+    /** Whether there are names, and each identifies exactly one object. */
+    public static boolean isSafe(List<String> names) {
         return !names.isEmpty()
                 && names.stream().allMatch(name -> ONE_NAME.matcher(name).matches());
     }

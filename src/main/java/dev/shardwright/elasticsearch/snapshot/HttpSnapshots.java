@@ -1,5 +1,7 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import java.util.stream.Collectors;
+import java.time.Instant;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
 import co.elastic.clients.json.JsonData;
@@ -89,7 +91,7 @@ public interface HttpSnapshots extends SnapshotApi {
     @Override
     default Reply<Outcome<List<VerifiedNode>>> verifyRepository(String name) {
         if (SnapshotJson.isOfAmazon(name)) {
-            return Outcome.map(snapshots(name), all -> List.of(new VerifiedNode("master", "master")));
+            return Outcome.map(listSnapshots(name), all -> List.of(new VerifiedNode("master", "master")));
         }
         var verify = VerifyRepositoryRequest.of(request ->
                 request.name(name).masterTimeout(time -> time.time("20s")).timeout(time -> time.time("20s")));
@@ -142,22 +144,41 @@ public interface HttpSnapshots extends SnapshotApi {
     }
 
     @Override
-    default Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository) {
-        return snapshots(repository, "");
-    }
-
-    @Override
-    default Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
-        return snapshots(repository, "&sort=start_time&order=desc&size=" + most);
+    default Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
+        return list(repository, "verbose=false");
     }
 
     @Override
     default Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
-        String path = path(repository) + "/_all?master_timeout=3s&verbose=false&filter_path=snapshots.uuid";
-        return client().askRefusable(
-                        Kind.TABLE,
-                        Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::uuids),
-                        repository);
+        return Outcome.map(listSnapshots(repository), HttpSnapshots::uuids);
+    }
+
+    @Override
+    default Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start) {
+        return Outcome.map(list(repository, "sort=start_time&from_sort_value=" + start.toEpochMilli()), HttpSnapshots::uuids);
+    }
+
+    private static Set<String> uuids(List<ListedSnapshot> snapshots) {
+        return snapshots.stream().map(ListedSnapshot::uuid).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Reply<Outcome<List<ListedSnapshot>>> list(String repository, String query) {
+        String path = path(repository) + "/_all?master_timeout=3s&" + query
+                + "&filter_path=failures,snapshots.snapshot,snapshots.uuid,snapshots.state";
+        return client().askRefusable(Kind.TABLE, Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::list), repository);
+    }
+
+    @Override
+    default Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
+        String query = "?master_timeout=3s&ignore_unavailable=true&filter_path=snapshots.snapshot,snapshots.uuid,"
+                + "snapshots.state,snapshots.feature_states.feature_name,snapshots.include_global_state,"
+                + "snapshots.start_time_in_millis,snapshots.end_time_in_millis,snapshots.metadata";
+        return client().askAll(
+                ExactNameClient.parts(names).stream()
+                        .map(part -> Request.get(path(repository) + "/" + ExactNameClient.encoded(part) + query,
+                                SnapshotJson.Summaries.class, SnapshotJson.Summaries::list).as(Kind.TABLE))
+                        .toList(),
+                Stream.concat(Stream.of(repository), names.stream()).toList());
     }
 
     @Override
@@ -166,14 +187,6 @@ public interface HttpSnapshots extends SnapshotApi {
                 "/_nodes/settings?timeout=3s&filter_path=nodes.*.name,nodes.*.settings.path.repo",
                 SnapshotJson.Nodes.class,
                 SnapshotJson.Nodes::repositoryPaths));
-    }
-
-    private Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository, String selection) {
-        String path = path(repository) + "/_all?master_timeout=3s" + selection;
-        return client().askRefusable(
-                        Kind.TABLE,
-                        Request.get(path, SnapshotJson.Snapshots.class, SnapshotJson.Snapshots::list),
-                        repository);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import java.time.Instant;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -45,14 +46,20 @@ public interface SnapshotApi {
     /** A snapshot, complete or in progress; empty when there is none of this name. */
     Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name);
 
-    /** All snapshots of a repository, also those in progress. */
-    Reply<Outcome<List<SnapshotInfo>>> snapshots(String repository);
+    /** All snapshots of a repository, also those in progress. It reads only the repository's list, and no file of a snapshot. */
+    Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository);
 
-    /** The newest snapshots of a repository, also those in progress. Only Elasticsearch since 7.14 has this request. */
-    Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most);
-
-    /** The UUIDs of all snapshots of a repository. It reads only the repository's list, and no file of a snapshot. */
+    /** The UUIDs in that list. */
     Reply<Outcome<Set<String>>> snapshotUuids(String repository);
+
+    /** Reads one file for each of these snapshots. One that is missing or cannot be read is left out. */
+    Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names);
+
+    /**
+     * The UUIDs of the snapshots that began at this time or later. It is refused if one of these cannot be read: the list
+     * of the repository has the times, so older files are not opened. Only Elasticsearch since 7.16 has this request.
+     */
+    Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start);
 
     /** The absolute paths in path.repo, by the name of each node that has some. */
     Reply<Map<String, List<String>>> repositoryPaths();

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 /** Answers about repositories and snapshots: the fields that are used, and their meaning. */
 final class SnapshotJson {
     private static final String NOT_THE_ONE = "it does not describe the requested snapshot";
+    private static final String NOT_IN_FULL = "the repository could not be read in full";
 
     private SnapshotJson() {}
 
@@ -66,11 +67,28 @@ final class SnapshotJson {
     }
 
     /** With filter_path, an empty list is left out. */
-    record Listed(Optional<List<Entry>> snapshots) {
-        record Entry(String uuid) {}
+    record Listed(Optional<List<Entry>> snapshots, Optional<JsonNode> failures) {
+        record Entry(String snapshot, String uuid, Optional<SnapshotInfo.State> state) {}
 
-        Set<String> uuids() {
-            return snapshots.orElse(List.of()).stream().map(Entry::uuid).collect(Collectors.toUnmodifiableSet());
+        List<ListedSnapshot> list() {
+            require(failures.isEmpty(), NOT_IN_FULL);
+            return snapshots.orElse(List.of()).stream().map(entry -> new ListedSnapshot(entry.snapshot, entry.uuid, entry.state)).toList();
+        }
+    }
+
+    record Summaries(Optional<List<Entry>> snapshots) {
+        record Feature(String featureName) {}
+
+        record Entry(String snapshot, String uuid, SnapshotInfo.State state, Optional<List<Feature>> featureStates,
+                Optional<Boolean> includeGlobalState, Optional<Long> startTimeInMillis, Optional<Long> endTimeInMillis, Optional<JsonNode> metadata) {}
+
+        List<SnapshotSummary> list() {
+            return snapshots.orElse(List.of()).stream()
+                    .map(entry -> new SnapshotSummary(entry.snapshot, entry.uuid, entry.state,
+                            entry.featureStates.orElse(List.of()).stream().map(Feature::featureName).toList(),
+                            entry.includeGlobalState, IndexJson.instant(entry.startTimeInMillis), IndexJson.instant(entry.endTimeInMillis),
+                            entry.metadata.map(SnapshotJson::texts).orElse(Map.of())))
+                    .toList();
         }
     }
 
@@ -109,15 +127,10 @@ final class SnapshotJson {
 
     /** Failures here mean that the repository could not be read completely. */
     record Snapshots(List<Snapshot> snapshots, Optional<JsonNode> failures) {
-        List<SnapshotInfo> list() {
-            require(failures.isEmpty(), "the repository could not be read in full");
-            return snapshots.stream().map(Snapshot::info).toList();
-        }
-
         SnapshotInfo only(String name) {
-            List<SnapshotInfo> list = list();
-            require(list.size() == 1 && list.getFirst().name().equals(name), NOT_THE_ONE);
-            return list.getFirst();
+            require(failures.isEmpty(), NOT_IN_FULL);
+            require(snapshots.size() == 1 && snapshots.getFirst().snapshot.equals(name), NOT_THE_ONE);
+            return snapshots.getFirst().info();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -109,7 +110,10 @@ record EarlierSnapshot(
             return Optional.empty();
         }
         Optional<String> here = references.clusterUuid(run.resource());
-        return cluster.require(api -> api.snapshots(Registration.name(repository))).stream()
+        return cluster.require(api -> api.listSnapshots(Registration.name(repository))).stream()
+                .map(ListedSnapshot::name)
+                .filter(name -> name.matches(Pattern.quote(run.resource().getMetadata().getName()) + "-.{1,8}"))
+                .flatMap(name -> cluster.require(api -> api.snapshot(Registration.name(repository), name)).stream())
                 .filter(this::hasOwnName)
                 .max(Comparator.comparing(info -> info.start().orElse(Instant.MIN)))
                 .filter(info -> isFromBackup

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.IdentitySupport;
@@ -32,6 +34,7 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
     private final ClusterLink link;
     private final CacheIndex<SnapshotRepository> byCluster;
     private final CacheIndex<SnapshotRepository> byStorage;
+    private final CacheIndex<Snapshot> snapshots;
     private final NamedSecrets secrets;
 
     /** @param changed called with each SnapshotRepository whose credentials for the storage have changed */
@@ -39,12 +42,24 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
             KubernetesClient client,
             ClusterLink link,
             IndexerResourceCache<SnapshotRepository> repositories,
+ IndexerResourceCache<Snapshot> snapshots,
             Consumer<ResourceID> changed) {
         this.client = client;
         this.link = link;
         this.byCluster = new CacheIndex<>(repositories, "cluster", any -> List.of(RepositoryConflicts.cluster(any)));
         this.byStorage = new CacheIndex<>(repositories, "storage", Writer::keysOf);
+        this.snapshots = new CacheIndex<>(snapshots, "repository", any -> repositoryOf(any).stream().map(CacheIndex::key).toList());
         this.secrets = new NamedSecrets(client, changed);
+    }
+
+    /** Empty for a Snapshot that cannot be read. */
+    static Set<ResourceID> repositoryOf(Snapshot snapshot) {
+        return !Unreadable.in(snapshot).isEmpty() ? Set.of() : Set.of(new ResourceID(snapshot.getSpec().repositoryRef().name(), snapshot.getMetadata().getNamespace()));
+    }
+
+    @Override
+    public List<Snapshot> snapshots(SnapshotRepository repository) {
+        return snapshots.find(List.of(CacheIndex.key(ResourceID.fromResource(repository))));
     }
 
     @Override

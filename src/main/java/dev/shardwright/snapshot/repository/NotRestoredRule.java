@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.repository;
 
-import static dev.shardwright.snapshot.repository.SnapshotContent.selection;
-import static dev.shardwright.snapshot.repository.Succession.start;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import java.util.stream.Stream;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.shardwright.api.snapshot.RunRange;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.steps.Marks;
 import java.time.Instant;
@@ -25,19 +25,22 @@ import java.util.Set;
 final class NotRestoredRule {
     private NotRestoredRule() {}
 
-    /** @param earlier the snapshots of other clusters */
-    static List<RunRange> runs(List<SnapshotInfo> earlier, List<Marks.Restored> restores) {
+    /**
+     * @param earlier the snapshots of other clusters, the newest first
+     * @param unreadable nobody knows what these have
+     */
+    static List<RunRange> runs(List<CatalogEntry> earlier, List<ListedSnapshot> unreadable, List<Marks.Restored> restores) {
         Set<String> replaced = new HashSet<>();
-        Succession.newestFirst(earlier).stream()
-                .collect(groupingBy(SnapshotMetadata::cluster))
+        earlier.stream()
+                .collect(groupingBy(CatalogEntry::cluster))
                 .values()
                 .forEach(ofCluster -> replaced.addAll(replaced(ofCluster, sources(ofCluster, restores))));
-        return ranges(earlier, replaced);
+        return ranges(Stream.concat(earlier.stream().filter(CatalogEntry::hasData).map(CatalogEntry::name), unreadable.stream().map(ListedSnapshot::name)), replaced);
     }
 
     /** The snapshots from which a cluster came back. What it had restored while it ran does not count. */
-    private static List<SnapshotInfo> sources(List<SnapshotInfo> newestFirst, List<Marks.Restored> restores) {
-        Instant lastSeen = start(newestFirst.getFirst());
+    private static List<CatalogEntry> sources(List<CatalogEntry> newestFirst, List<Marks.Restored> restores) {
+        Instant lastSeen = newestFirst.getFirst().start();
         List<String> names = restores.stream()
                 .filter(restore -> restore.isRecovery()
                         || (restore.allIndices() && restore.startedAt().isAfter(lastSeen)))
@@ -52,51 +55,47 @@ final class NotRestoredRule {
      * The snapshots whose data came back, in the same or a later state. One Restore can overwrite another, so this must hold
      * for each source.
      */
-    private static List<String> replaced(List<SnapshotInfo> newestFirst, List<SnapshotInfo> sources) {
+    private static List<String> replaced(List<CatalogEntry> newestFirst, List<CatalogEntry> sources) {
         if (sources.isEmpty()) {
             return List.of();
         }
-        Map<String, List<SnapshotInfo>> bySelection = newestFirst.stream()
-                .filter(SnapshotContent::hasData)
+        Map<String, List<CatalogEntry>> bySelection = newestFirst.stream()
+                .filter(CatalogEntry::hasData)
                 .filter(snapshot -> sources.stream().allMatch(source -> hasLaterState(source, snapshot)))
-                .collect(groupingBy(SnapshotContent::selection));
+                .collect(groupingBy(CatalogEntry::selection));
         return bySelection.values().stream()
                 .filter(alike -> sources.stream().allMatch(source -> hasIndicesOf(source, alike.getFirst())))
                 .flatMap(List::stream)
-                .map(SnapshotInfo::name)
+                .map(CatalogEntry::name)
                 .toList();
     }
 
-    private static boolean hasLaterState(SnapshotInfo source, SnapshotInfo other) {
-        return SnapshotContent.isComplete(source)
-                && !start(other).isAfter(start(source))
-                && SnapshotContent.stateOnlyIn(other, source).isEmpty();
+    private static boolean hasLaterState(CatalogEntry source, CatalogEntry other) {
+        return source.isComplete()
+                && !other.start().isAfter(source.start())
+                && other.stateNotIn(source).isEmpty();
     }
 
     /**
      * An index that the source would have selected, and lacks, was deleted before the loss. That is not known of a name with
      * a dot, or of one from a list of names: * does not select a hidden index.
      */
-    private static boolean hasIndicesOf(SnapshotInfo source, SnapshotInfo older) {
-        boolean isWider = SnapshotMetadata.isOfCluster(source)
-                && (SnapshotMetadata.isOfCluster(older) || SnapshotMetadata.hasOnlyExclusions(older));
-        return selection(source).equals(selection(older))
-                || SnapshotContent.onlyIn(older, source).stream().allMatch(name -> isWider && !name.startsWith("."));
+    private static boolean hasIndicesOf(CatalogEntry source, CatalogEntry older) {
+        boolean isWider = source.isOfCluster()
+                && (older.isOfCluster() || older.hasOnlyExclusions());
+        return source.selection().equals(older.selection())
+                || older.namesNotIn(source).stream().allMatch(name -> isWider && !name.startsWith("."));
     }
 
-    private static List<RunRange> ranges(List<SnapshotInfo> earlier, Set<String> replaced) {
-        List<SnapshotInfo> runs = earlier.stream()
-                .filter(snapshot -> SnapshotContent.hasData(snapshot)
-                        && SnapshotMetadata.schedule(snapshot).isPresent())
-                .sorted(Comparator.comparing(SnapshotInfo::name))
-                .toList();
+    private static List<RunRange> ranges(Stream<String> snapshots, Set<String> replaced) {
+        List<String> runs = snapshots.filter(name -> SnapshotMetadata.schedule(name).isPresent()).sorted().toList();
         List<RunRange> ranges = new ArrayList<>();
         boolean isOpen = false;
-        for (SnapshotInfo run : runs) {
-            boolean isKept = !replaced.contains(run.name());
+        for (String run : runs) {
+            boolean isKept = !replaced.contains(run);
             if (isKept) {
                 String schedule = SnapshotMetadata.schedule(run).orElseThrow();
-                String name = SnapshotMetadata.resourceName(run.name());
+                String name = SnapshotMetadata.resourceName(run);
                 boolean continues = isOpen && ranges.getLast().schedule().equals(schedule);
                 ranges.add(
                         new RunRange(schedule, continues ? ranges.removeLast().first() : name, name));

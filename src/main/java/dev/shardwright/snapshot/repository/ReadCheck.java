@@ -1,91 +1,113 @@
 package dev.shardwright.snapshot.repository;
 
+import java.util.function.BiConsumer;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import java.util.Comparator;
+import dev.shardwright.workflow.FailedException;
+import java.util.List;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import java.util.Optional;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.trust.ReadErrors;
-import dev.shardwright.workflow.FailedException;
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Checks that the snapshots of a repository can be read. The verification of Elasticsearch does not show this: it uses
  * files of its own, creates a missing directory again, and succeeds if a repository is marked as corrupted.
  *
- * <p>A list reads a file for each snapshot. So one snapshot is read again and again, and a list only when it is gone.
+ * <p>One snapshot is read again and again, and the catalog only when that one is gone.
  *
  * @param found the registration in the cluster
- * @param isExternal such a server may be unable to sort and limit a list
- * @param damaged is called with an error that names a missing or damaged file
+ * @param damaged is called with a snapshot, and an error that names a missing or damaged file
  */
-record ReadCheck(TargetCluster cluster, Registration found, boolean isExternal, Consumer<String> damaged) {
-
+record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReader reader, BiConsumer<String, String> damaged) {
     /**
      * Reads a snapshot, and returns its name; empty if there is none.
      *
      * @param known the snapshot that the last check has read
-     * @throws FailedException if the repository cannot be read
+     * @throws FailedException if the repository, or its newest snapshot, cannot be read
      */
     Optional<String> read(Optional<String> known) {
         // The client sends no name that could be a pattern, such as -a.
-        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0)))
-                .filter(this::canRead)
-                .isPresent()) {
+        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0)) && problem(name).isEmpty()).isPresent()) {
             return known;
         }
-        Optional<String> newest = list().stream()
-                .filter(snapshot -> snapshot.state() != SnapshotInfo.State.IN_PROGRESS) // these are not read from files
-                .max(Comparator.comparing(snapshot -> snapshot.start().orElse(Instant.MIN)))
-                .map(SnapshotInfo::name);
-        if (newest.isEmpty() && known.isPresent() && found.hidesMissingLocation()) {
+        reader.forget();
+        SnapshotCatalog catalog = reader.read(cluster, found.name(), list(known));
+        Optional<CatalogEntry> newest = catalog.newestFirst().stream()
+                .filter(snapshot -> snapshot.summary().state() != SnapshotInfo.State.IN_PROGRESS) // these are not read from files
+                .findFirst();
+        checkUnreadable(catalog, newest, known);
+        if (catalog.size() == 0 && known.isPresent() && found.hidesMissingLocation()) {
             throw new FailedException(
                     SnapshotReason.NotVerified,
                     "the directory " + found.settings().get("location") + " had snapshots, and now it is empty or"
                             + " missing. To fix: mount the volume with the snapshots again. If they were deleted on"
                             + " purpose, take a new one, or delete this SnapshotRepository and create it again");
         }
-        return newest;
+        return newest.map(CatalogEntry::name);
     }
 
-    private boolean canRead(String snapshot) {
-        return cluster.ask(api -> api.snapshot(found.name(), snapshot))
-                        instanceof Outcome.Accepted<Optional<SnapshotInfo>>(var info)
-                && info.isPresent();
+    /**
+     * An old snapshot that cannot be read does not stop new ones. But if its file has disappeared while the repository was
+     * in use, files that newer snapshots need can be gone too.
+     */
+    private void checkUnreadable(SnapshotCatalog catalog, Optional<CatalogEntry> newest, Optional<String> known) {
+        Optional<String> first = catalog.unreadable().stream()
+                .filter(ListedSnapshot::canBeRequested)
+                .map(ListedSnapshot::name)
+                .min(Comparator.comparing(name -> !known.equals(Optional.of(name))));
+        Optional<Diagnosis> problem = first.flatMap(this::problem);
+        if (problem.isEmpty()) {
+            return;
+        }
+        boolean isOld = !first.equals(known) && newest.filter(last -> catalog.unreadableSince(last.start()).isEmpty()).isPresent();
+        if (known.isPresent() || !isOld) {
+            report(first.get(), problem.get());
+        }
+        if (!isOld) {
+            throw unreadable(problem.get());
+        }
     }
 
-    /** A list also fails if a snapshot is deleted at that moment, so there is a second attempt. */
-    private List<SnapshotInfo> list() {
-        Outcome<List<SnapshotInfo>> first = askForList();
-        return switch (first instanceof Outcome.Refused<List<SnapshotInfo>> ? askForList() : first) {
-            case Outcome.Accepted<List<SnapshotInfo>>(var snapshots) -> snapshots;
-            case Outcome.Refused<List<SnapshotInfo>>(var why) ->
-                throw unreadable(
-                        why,
-                        first instanceof Outcome.Refused<List<SnapshotInfo>>(var earlier)
-                                && earlier.reason().equals(why.reason()));
+    private Optional<Diagnosis> problem(String snapshot) {
+        return switch (cluster.ask(api -> api.snapshot(found.name(), snapshot))) {
+            case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> info.isPresent() ? Optional.empty()
+                    : Optional.of(new Diagnosis(SnapshotReason.NotVerified, "snapshot_missing_exception: [" + ShortText.of(snapshot, 255) + "] is missing"));
+            case Outcome.Refused<Optional<SnapshotInfo>>(var why) -> Optional.of(Diagnosis.of(why));
         };
     }
 
-    /** Asks for more than one snapshot, because the newest may be in progress. */
-    private Outcome<List<SnapshotInfo>> askForList() {
-        return cluster.ask(api -> isExternal
-                ? api.snapshots(found.name())
-                : api.newestSnapshots(found.name(), RepositoryWorkflow.NEWEST));
+    /** A list can fail while its writer replaces it, so only the same error twice is evidence. */
+    private List<ListedSnapshot> list(Optional<String> known) {
+        Outcome<List<ListedSnapshot>> first = askForList();
+        return switch (first instanceof Outcome.Refused<List<ListedSnapshot>> ? askForList() : first) {
+            case Outcome.Accepted<List<ListedSnapshot>>(var snapshots) -> snapshots;
+            case Outcome.Refused<List<ListedSnapshot>>(var why) -> {
+                if (first instanceof Outcome.Refused<List<ListedSnapshot>>(var earlier) && earlier.reason().equals(why.reason())) {
+                    report(known.orElse("_all"), Diagnosis.of(why));
+                }
+                throw unreadable(Diagnosis.of(why));
+            }
+        };
     }
 
-    /** @param isRepeated whether both attempts had this error. Two deletions can fail them with different ones */
-    private FailedException unreadable(ErrorResponse why, boolean isRepeated) {
-        Diagnosis diagnosis = Diagnosis.of(why);
-        if (isRepeated
-                && diagnosis.reason() == SnapshotReason.NotVerified
-                && ReadErrors.namesDamage(diagnosis.message())) {
-            damaged.accept(diagnosis.message());
+    private Outcome<List<ListedSnapshot>> askForList() {
+        return cluster.ask(api -> api.listSnapshots(found.name()));
+    }
+
+    private void report(String snapshot, Diagnosis diagnosis) {
+        if (diagnosis.reason() == SnapshotReason.NotVerified && ReadErrors.namesDamage(diagnosis.message())) {
+            damaged.accept(snapshot, diagnosis.message());
         }
+    }
+
+    private FailedException unreadable(Diagnosis diagnosis) {
         return new FailedException(
                 diagnosis.reason(),
                 "the snapshots cannot be read: " + diagnosis.message()

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.IdentitySupport;
 import dev.shardwright.cluster.RecoveryState;
@@ -19,6 +20,9 @@ interface RepositoryReferences {
     Optional<String> clusterUuid(SnapshotRepository repository);
 
     RecoveryState recovery(SnapshotRepository repository);
+
+    /** The Snapshots that name it. */
+    List<Snapshot> snapshots(SnapshotRepository repository);
 
     /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. */
     Optional<String> home(SnapshotRepository repository);

@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.RestoreFrom;
@@ -21,7 +24,6 @@ import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Digest;
-import dev.shardwright.snapshot.SnapshotSizes;
 import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.FailedException;
@@ -55,9 +57,6 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private static final Duration RETRY_WITHOUT_ANSWER = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofSeconds(1);
-    /** The newest snapshots are sufficient to find out who has written last. */
-    static final int NEWEST = 50;
-
     private static final String NO_CREDENTIALS = "";
 
     private final WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run;
@@ -79,6 +78,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         private Optional<Doubt> marked = Optional.empty();
 
         private Optional<Verification> verification = Optional.empty();
+
+        private final SnapshotCatalogReader catalog = new SnapshotCatalogReader();
+        private final RecoveryPointWatch recoveryPoint = new RecoveryPointWatch();
     }
 
     /**
@@ -115,7 +117,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 return;
             }
             if (recovery.awaited(run.resource()).isPresent()) {
-                serveRecovery(recovery.from().orElseThrow());
+                serveRecovery(recovery.from().orElseThrow(), recovery.failedAttempts());
                 return;
             }
             copyDoubt();
@@ -133,9 +135,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 }
             }
             run.write(report().unchanged());
-            run.repeatAfter(verifiedFor().orElse(POLL));
+            Optional<Duration> again = memory.recoveryPoint.update(run, references, cluster, memory.catalog);
+            Duration valid = verifiedFor().orElse(POLL);
+            run.repeatAfter(again.filter(pause -> pause.compareTo(valid) < 0).orElse(valid));
         } catch (FailedException e) {
-            run.write(report().failed(e.reason(), e.getMessage()));
+            run.write(memory.recoveryPoint.withdraw(report().failed(e.reason(), e.getMessage()), run.resource(), references));
             run.repeatAfter(retry);
         } catch (WaitingException e) {
             run.write(waiting(e));
@@ -144,24 +148,16 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     }
 
     /** Until the data is back, the repository is only read, whoever else writes there. */
-    private void serveRecovery(RestoreFrom from) {
+    private void serveRecovery(RestoreFrom from, int failedAttempts) {
         String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
         registerReadOnly();
         require(api -> api.verifyRepository(wanted.name()));
-        List<SnapshotInfo> snapshots = Succession.newestFirst(require(api -> api.snapshots(wanted.name())));
-        Set<String> hidden = cluster.ask(DataApi::dataStreams).stream()
-                .filter(stream -> stream.hidden() && !stream.system())
-                .map(DataStreamInfo::name)
-                .collect(Collectors.toSet());
-        RecoveryChoice choice = new RecoverySnapshotRule(
-                        from,
-                        run.resource().getSpec().readOnly(),
-                        snapshots,
-                        hidden,
-                        new SnapshotSizes(taken -> cluster.require(api -> api.indexSizes(wanted.name(), taken))))
-                .choose(uuid);
+        RecoveryChoice choice = RecoveryChoiceReport.of(catalog(), WantedSnapshot.forRecovery(from, run.resource().getSpec().readOnly()))
+                .request(RecoveryState.request(uuid, from))
+                .failedAttempts(failedAttempts)
+                .build();
         run.write(
-                report().restoring().toBuilder().recovery(choice).earlier(null).build());
+                report().restoring().toBuilder().recovery(choice).earlier(null).recoveryPoint(null).build());
         run.repeatAfter(choice.snapshot() == null ? RETRY : VERIFICATION_PERIOD);
     }
 
@@ -270,14 +266,14 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         registerReadOnly();
         RecoveryState recovery = references.recovery(run.resource());
-        Optional<EarlierSnapshots> earlier = Succession.ofOtherWriter(
-                        require(api -> api.newestSnapshots(wanted.name(), NEWEST)), uuid.get())
+        SnapshotCatalog catalog = catalog();
+        Optional<EarlierSnapshots> earlier = Succession.ofOtherWriter(catalog, uuid.get())
                 .map(any -> new Succession(
                         run.resource(),
                         uuid.get(),
                         recovery.isRestored() ? references.home(run.resource()) : Optional.empty(),
                         new Marks(cluster).restores()))
-                .flatMap(succession -> succession.decide(require(api -> api.snapshots(wanted.name()))));
+                .flatMap(succession -> succession.decide(catalog));
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))
                 .build());
@@ -291,6 +287,14 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             retry = VERIFICATION_PERIOD;
             throw new FailedException(SnapshotReason.SecondWriter, Succession.refusal(run.resource(), earlier.get()));
         }
+        List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
+        if (!unknown.isEmpty() && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
+            throw new FailedException(SnapshotReason.NotVerified, Succession.unknownWriter(unknown));
+        }
+    }
+
+    private SnapshotCatalog catalog() {
+        return memory.catalog.read(cluster, wanted.name(), require(api -> api.listSnapshots(wanted.name())));
     }
 
     /** Sends a registration. The status contains it before, so that it is known later who has made it. */
@@ -345,8 +349,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             return new ReadCheck(
                             cluster,
                             found,
-                            run.resource().getSpec().external() != null,
-                            cause -> doubts.unreadable(known.orElse("_all"), cause))
+                            memory.catalog, doubts::unreadable)
                     .read(known);
         } catch (FailedException e) {
             throw notDurable.isEmpty()

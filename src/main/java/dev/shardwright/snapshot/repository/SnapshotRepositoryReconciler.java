@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
@@ -51,10 +54,17 @@ public final class SnapshotRepositoryReconciler
     @Override
     public List<EventSource<?, SnapshotRepository>> prepareEventSources(
             EventSourceContext<SnapshotRepository> context) {
-        references = new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), signal::changed);
+        InformerEventSource<Snapshot, SnapshotRepository> snapshots = new InformerEventSource<>(
+                InformerConfigurations.on(Snapshot.class, SnapshotRepository.class)
+                        .withSecondaryToPrimaryMapper(KubernetesRepositoryReferences::repositoryOf)
+                        .withOnAddFilter(Snapshot::hasFinished)
+                        .withOnUpdateFilter((after, before) -> after.hasFinished() != before.hasFinished())
+                        .build(),
+                context);
+        references = new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), snapshots, signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         signal.onUpdate(Evidence::hasChanged);
-        return List.of(signal);
+        return List.of(signal, snapshots);
     }
 
     @Override

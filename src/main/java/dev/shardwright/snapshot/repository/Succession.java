@@ -1,8 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.steps.Marks;
@@ -20,48 +24,52 @@ import java.util.Optional;
  */
 record Succession(SnapshotRepository repository, String uuid, Optional<String> home, List<Marks.Restored> restores) {
 
-    static List<SnapshotInfo> newestFirst(List<SnapshotInfo> snapshots) {
-        return snapshots.stream()
-                .sorted(Comparator.comparing(Succession::start)
-                        .thenComparing(SnapshotInfo::name)
-                        .reversed())
+    /** The newest snapshot that names its cluster. */
+    private static Optional<CatalogEntry> ofLastWriter(SnapshotCatalog catalog) {
+        return catalog.newestFirst().stream().filter(snapshot -> snapshot.cluster().isPresent()).findFirst();
+    }
+
+    /** That snapshot, unless it is of this cluster. */
+    static Optional<CatalogEntry> ofOtherWriter(SnapshotCatalog catalog, String uuid) {
+        return ofLastWriter(catalog).filter(last -> !last.cluster().equals(Optional.of(uuid)));
+    }
+
+    /** The unreadable snapshots that a later writer may have taken. */
+    static List<String> ofUnknownWriter(SnapshotCatalog catalog) {
+        return ofLastWriter(catalog).or(() -> catalog.newestFirst().stream().findFirst())
+                .map(last -> catalog.unreadableSince(last.start())).orElse(catalog.unreadable()).stream()
+                .filter(ListedSnapshot::canBeRequested)
+                .map(ListedSnapshot::name)
                 .toList();
     }
 
-    static Instant start(SnapshotInfo snapshot) {
-        return snapshot.start().orElse(Instant.EPOCH);
-    }
-
-    /** The newest snapshot that names its cluster, unless that is this one. */
-    static Optional<SnapshotInfo> ofOtherWriter(List<SnapshotInfo> snapshots, String uuid) {
-        return newestFirst(snapshots).stream()
-                .filter(snapshot -> SnapshotMetadata.cluster(snapshot).isPresent())
-                .findFirst()
-                .filter(last -> !SnapshotMetadata.cluster(last).equals(Optional.of(uuid)));
-    }
-
-    /** @param all all snapshots of the repository */
-    Optional<EarlierSnapshots> decide(List<SnapshotInfo> all) {
-        return ofOtherWriter(all, uuid).map(last -> {
-            String writer = SnapshotMetadata.cluster(last).orElseThrow();
-            List<SnapshotInfo> others = all.stream()
-                    .filter(snapshot -> !SnapshotMetadata.cluster(snapshot).equals(Optional.of(uuid)))
+    Optional<EarlierSnapshots> decide(SnapshotCatalog catalog) {
+        return ofOtherWriter(catalog, uuid).map(last -> {
+            String writer = last.cluster().orElseThrow();
+            List<CatalogEntry> others = catalog.newestFirst().stream()
+                    .filter(snapshot -> !snapshot.cluster().equals(Optional.of(uuid)))
                     .toList();
-            boolean cannotRun =
-                    home.isPresent() && home.get().equals(last.metadata().get(SnapshotMetadata.HOME));
+            boolean cannotRun = home.isPresent() && home.equals(last.metadata(SnapshotMetadata.HOME)) && ofUnknownWriter(catalog).isEmpty();
             List<String> restored =
                     restores.stream().map(Marks.Restored::snapshot).toList();
             boolean isRestored =
-                    cannotRun || others.stream().map(SnapshotInfo::name).anyMatch(restored::contains);
+                    cannotRun || others.stream().map(CatalogEntry::name).anyMatch(restored::contains);
             return new EarlierSnapshots(
                     uuid,
                     others.size(),
-                    Timestamps.text(start(last)),
+                    Timestamps.text(last.start()),
                     writer,
                     isRestored,
                     cannotRun || writer.equals(repository.getSpec().succeeds()),
-                    NotRestoredRule.runs(others, restores));
+                    NotRestoredRule.runs(others, catalog.unreadable(), restores));
         });
+    }
+
+    static String unknownWriter(List<String> unreadable) {
+        return "it is not known which cluster has written here last, because these snapshots cannot be read: "
+                + ShortText.of(ShortList.of(unreadable, 3), 500)
+                + ". Put their files back, or use another path. If no other cluster writes here, you can also set"
+                + " allowSecondWriter: true, and delete them";
     }
 
     static String refusal(SnapshotRepository repository, EarlierSnapshots earlier) {

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -42,8 +43,8 @@ record MountCheck(Map<String, Mount> mounts) {
 
                 @Override
                 public Set<String> snapshots(String repository) {
-                    return cluster.require(api -> api.snapshots(repository)).stream()
-                            .map(SnapshotInfo::name)
+                    return cluster.require(api -> api.listSnapshots(repository)).stream()
+                            .map(ListedSnapshot::name)
                             .collect(Collectors.toSet());
                 }
             };

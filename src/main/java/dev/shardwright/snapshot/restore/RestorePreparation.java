@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
@@ -15,7 +18,6 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.SnapshotSizes;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.repository.DoubtMarks;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
@@ -143,12 +145,7 @@ record RestorePreparation(
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
     private Optional<LatestSnapshot> latest(SnapshotLocation place) {
         return place.snapshot().equals(LatestSnapshot.WANTED)
-                ? Optional.of(LatestSnapshot.of(
-                        cluster(place).require(api -> api.snapshots(place.repository())),
-                        spec(),
-                        repository(),
-                        new SnapshotSizes(taken ->
-                                cluster(place).require(api -> api.indexSizes(place.repository(), taken)))::total))
+                ? Optional.of(LatestSnapshot.of(catalog(place), spec(), repository()))
                 : Optional.empty();
     }
 
@@ -193,25 +190,32 @@ record RestorePreparation(
         return result.with(obstacles, List.of(doubt.get().why()));
     }
 
-    /** The refusal does not wait for the list of snapshots. */
     private PreflightCheck.Result withHint(PreflightCheck.Result result) {
         Optional<Obstacle> last = result.obstacles().reversed().stream()
                 .filter(obstacle -> OF_THE_SNAPSHOT.contains(obstacle.reason()))
                 .findFirst();
-        SnapshotLocation place = result.record().place();
-        Optional<List<SnapshotInfo>> all =
-                last.flatMap(any -> cluster(place).attempt(api -> api.snapshots(place.repository())));
-        if (all.isEmpty()) {
+        if (last.isEmpty()) {
             return result;
         }
-        Obstacle hinted = new Obstacle(
-                last.get().reason(),
-                last.get().message() + new SnapshotSearch(all.get(), spec()).hint(place.snapshot()));
+        Obstacle hinted = new Obstacle(last.get().reason(), last.get().message() + hint(result.record().place()));
         return result.with(
                 result.obstacles().stream()
                         .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)
                         .toList(),
                 List.of());
+    }
+
+    /** The refusal does not wait for the other snapshots. */
+    private String hint(SnapshotLocation place) {
+        try {
+            return new WantedPart(spec()).hint(catalog(place), place.snapshot());
+        } catch (WaitingException e) {
+            return ". The other snapshots could not be searched";
+        }
+    }
+
+    private SnapshotCatalog catalog(SnapshotLocation place) {
+        return SnapshotCatalogReader.readOnce(cluster(place), place.repository());
     }
 
     private void checkSpec() {

@@ -62,8 +62,8 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 ? new DrillRule(times.skipped(name, due, blocker.get()), Optional.empty())
                 : new DrillRule(
                         times,
-                        view.newestGood()
-                                .map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
+                        view.runForDrill()
+.map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
     }
 
     private static Optional<String> blocker(ScheduleView view, String name, boolean isOpen) {

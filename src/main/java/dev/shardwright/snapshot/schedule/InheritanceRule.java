@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -50,26 +50,26 @@ final class InheritanceRule {
     }
 
     /** The Snapshots for those of the last writer, and of clusters that ran in its place before. Each finds its snapshot. */
-    static List<Snapshot> runs(SnapshotSchedule schedule, EarlierSnapshots earlier, List<SnapshotInfo> snapshots) {
-        Predicate<SnapshotInfo> ofWriter =
-                snapshot -> SnapshotMetadata.cluster(snapshot).equals(Optional.of(earlier.writer()));
+    static List<Snapshot> runs(SnapshotSchedule schedule, EarlierSnapshots earlier, List<CatalogEntry> snapshots) {
+        Predicate<CatalogEntry> ofWriter =
+                snapshot -> snapshot.cluster().equals(Optional.of(earlier.writer()));
         Set<String> homes = snapshots.stream()
                 .filter(ofWriter)
-                .flatMap(snapshot -> Stream.ofNullable(snapshot.metadata().get(SnapshotMetadata.HOME)))
+                .flatMap(snapshot -> snapshot.metadata(SnapshotMetadata.HOME).stream())
                 .collect(Collectors.toSet());
         return snapshots.stream()
                 .filter(ofWriter.or(
-                        snapshot -> homes.contains(snapshot.metadata().getOrDefault(SnapshotMetadata.HOME, ""))))
-                .filter(snapshot -> !SnapshotMetadata.cluster(snapshot).equals(Optional.of(earlier.foundBy())))
+                        snapshot -> homes.contains(snapshot.metadata(SnapshotMetadata.HOME).orElse(""))))
+                .filter(snapshot -> !snapshot.cluster().equals(Optional.of(earlier.foundBy())))
                 .flatMap(snapshot -> run(schedule, snapshot).stream())
                 .filter(run -> !earlier.keeps(
                         schedule.getMetadata().getName(), run.getMetadata().getName()))
                 .toList();
     }
 
-    private static Optional<Snapshot> run(SnapshotSchedule schedule, SnapshotInfo snapshot) {
+    private static Optional<Snapshot> run(SnapshotSchedule schedule, CatalogEntry snapshot) {
         String name = SnapshotMetadata.resourceName(snapshot.name());
-        String uid = snapshot.metadata().getOrDefault(SnapshotMetadata.UID, "");
+        String uid = snapshot.metadata(SnapshotMetadata.UID).orElse("");
         Optional<Snapshot> run = RunName.due(schedule.getMetadata().getName(), name)
                 .map(due -> Run.create(schedule, due))
                 .filter(created -> created.getMetadata().getName().equals(name));

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Urgency;
@@ -94,6 +96,27 @@ record ScheduleView(
                 .flatMap(EarlierSnapshots::in)
                 .filter(earlier -> earlier.keeps(name(), run.name()))
                 .isPresent();
+    }
+
+    /** Whether a recovery would take this run, or offer it. */
+    boolean isNeededForRecovery(Run run) {
+        return recoveryPoint().filter(point -> run.nameInRepository().filter(point.kept()::contains).isPresent()).isPresent();
+    }
+
+    /**
+     * The run that a recovery would take, if that was decided after the newest good one; otherwise the newest good one.
+     * Only that one can end a doubt.
+     */
+    Optional<Run> runForDrill() {
+        return recoveryPoint()
+                .filter(point -> doubt().isEmpty() && newestGood().flatMap(Run::nameInRepository).filter(name -> name.equals(point.newest())).isPresent())
+                .map(RecoveryPoint::snapshot)
+                .flatMap(name -> runs.stream().filter(run -> run.isGood() && isNeededForRecovery(run) && run.nameInRepository().equals(Optional.of(name))).findFirst())
+                .or(this::newestGood);
+    }
+
+    private Optional<RecoveryPoint> recoveryPoint() {
+        return repository().map(SnapshotRepository::getStatus).map(SnapshotRepositoryStatus::recoveryPoint);
     }
 
     TrustRule trust(Run run) {

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -144,8 +146,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
 
     private void inherit(SnapshotRepository repository, EarlierSnapshots earlier) {
         SnapshotSchedule schedule = run.resource();
-        List<SnapshotInfo> snapshots =
-                cluster(Optional.of(repository)).require(api -> api.snapshots(Registration.name(repository)));
+        List<CatalogEntry> snapshots = SnapshotCatalogReader.readOnce(cluster(Optional.of(repository)), Registration.name(repository)).newestFirst();
         List<Snapshot> existing = objects.live(schedule).snapshots();
         InheritanceRule.runs(schedule, earlier, snapshots).stream()
                 .filter(old -> ScheduleView.named(old.getMetadata().getName(), existing)

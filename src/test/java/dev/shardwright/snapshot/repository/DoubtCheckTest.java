@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -28,9 +29,9 @@ class DoubtCheckTest {
     private final Deque<String> missing = new ArrayDeque<>();
     private final FakeElasticsearch cluster = new FakeElasticsearch() {
         @Override
-        public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
+        public Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
             return missing.isEmpty()
-                    ? super.newestSnapshots(repository, most)
+                    ? super.listSnapshots(repository)
                     : refused(404, "snapshot_missing_exception", "[" + missing.remove() + "] is missing");
         }
     };

@@ -127,7 +127,7 @@ class DurableStorageTest {
         assertThat(world.requests).isEmpty();
 
         world.changing = Optional.empty();
-        world.refused = "newestSnapshots";
+        world.refused = "listSnapshots";
         world.refusal =
                 "The repository has been disabled because its contents were found not to match its expected state";
         world.reconcile();

@@ -127,7 +127,7 @@ class EveryTypeTest {
     void lostFilesAreNoticedAlthoughTheVerificationSucceeds(Type type) {
         ready(type, "");
         world.cluster.snapshots.clear();
-        world.refused = "newestSnapshots";
+        world.refused = "listSnapshots";
         world.refusal = "[r:first/x] is missing";
         assertThat(after(PERIOD)).isEqualTo("False NotVerified");
         assertThat(world.ready().getMessage()).contains("cannot be read", "is missing", "DELETE /_snapshot/r");
@@ -137,12 +137,13 @@ class EveryTypeTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCheckReadsOneSnapshotAndAListOnlyWhenThatIsGone(Type type) {
+    void aCheckReadsTheSameSnapshotUntilItIsGone(Type type) {
         ready(type, "");
         snapshot("second", FakeElasticsearch.UUID);
         world.restartOperator();
         assertThat(after(PERIOD)).isEqualTo("True Verified");
-        assertThat(world.requests).containsExactly("repository", "verifyRepository", "repository", "snapshot");
+        assertThat(world.requests).startsWith("repository", "verifyRepository", "repository", "snapshot").as("for the recovery point").containsOnlyOnce("listSnapshots");
+        assertThat(world.resource.getStatus().readSnapshot()).isEqualTo("first");
         world.cluster.snapshots.remove("first");
         assertThat(after(PERIOD)).isEqualTo("True Verified");
         assertThat(world.resource.getStatus().readSnapshot()).isEqualTo("second");

@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.RecoveryPoint;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.cluster.RecoveryState;
@@ -48,7 +51,7 @@ final class LostCluster {
         if (patterns.startsWith("* -")) {
             snapshot.metadata.put(EXCLUDES, "true");
         }
-        for (String entry : indices.split(" ", -1)) {
+        for (String entry : indices.isEmpty() ? new String[0] : indices.split(" ", -1)) {
             String[] parts = entry.split("=", -1);
             FakeIndex index = new FakeIndex(parts[0], "uuid-" + parts[0], 1, Map.of());
             index.system = parts[0].startsWith(".security");
@@ -61,6 +64,28 @@ final class LostCluster {
 
     static RestoreFrom from(String fields) {
         return Serialization.unmarshal("repositoryRef: {name: backups}\n" + fields, RestoreFrom.class);
+    }
+
+    void assertTakes(FakeSnapshot snapshot) {
+        RecoveryChoice choice = choice("");
+        assertThat(choice.snapshot()).as(choice.message()).isEqualTo(snapshot.name);
+    }
+
+    /** The recovery stops, names the candidates, and one edit chooses each. */
+    void assertAsks(String fields, FakeSnapshot... candidates) {
+        RecoveryChoice choice = choice(fields);
+        assertThat(choice.snapshot()).isNull();
+        for (FakeSnapshot candidate : candidates) {
+            assertThat(choice.message()).contains(candidate.name, "spec.restoreFrom.snapshot");
+            assertThat(choice(fields + "\nsnapshot: " + candidate.name).snapshot()).isEqualTo(candidate.name);
+        }
+    }
+
+    /** What the living cluster announces after the next check of its repository. */
+    RecoveryPoint point(String fields) {
+        world.recovery = new RecoveryState(Optional.of(from(fields)), false, false);
+        world.reconcileAfter(RepositoryWorkflow.VERIFICATION_PERIOD);
+        return world.resource.getStatus().recoveryPoint();
     }
 
     RecoveryChoice choice(String fields) {

@@ -44,7 +44,7 @@ class NotRestoredRuleTest {
         assertThat(earlier.notRestored()).isNotNull();
         assertThat(lost.world.cluster.snapshots.values())
                 .filteredOn(snapshot -> earlier.keeps(
-                        SnapshotMetadata.schedule(snapshot.info(Instant.MAX)).orElse(""),
+                        SnapshotMetadata.schedule(snapshot.name).orElse(""),
                         SnapshotMetadata.resourceName(snapshot.name)))
                 .extracting(snapshot -> snapshot.name)
                 .containsExactlyInAnyOrderElementsOf(

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.fakes.FakeCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import static dev.shardwright.snapshot.repository.Repositories.bucket;
 import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -119,16 +121,16 @@ class RepositoryConflictsTest {
                 .isEmpty();
     }
 
-    private static SnapshotInfo taken(Map<String, String> metadata) {
-        return new FakeSnapshot("s", metadata, Repositories.NOON, Repositories.NOON).info(Repositories.NOON);
+    private static SnapshotCatalog taken(Map<String, String> metadata) {
+        return FakeCatalog.of(List.of(new FakeSnapshot("s", metadata, Repositories.NOON, Repositories.NOON).info(Repositories.NOON)));
     }
 
     @Test
     void aSnapshotOfAnotherClusterIndicatesASecondWriter() {
-        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of())), "me")).isEmpty();
-        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "me"))), "me"))
+        assertThat(Succession.ofOtherWriter(taken(Map.of()), "me")).isEmpty();
+        assertThat(Succession.ofOtherWriter(taken(Map.of(SnapshotMetadata.CLUSTER, "me")), "me"))
                 .isEmpty();
-        assertThat(Succession.ofOtherWriter(List.of(taken(Map.of(SnapshotMetadata.CLUSTER, "you"))), "me"))
+        assertThat(Succession.ofOtherWriter(taken(Map.of(SnapshotMetadata.CLUSTER, "you")), "me"))
                 .isPresent();
     }
 }

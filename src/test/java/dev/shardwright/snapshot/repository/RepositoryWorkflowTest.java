@@ -71,7 +71,8 @@ class RepositoryWorkflowTest {
     void repositoryIsRegisteredThenVerified() {
         ready();
         assertThat(world.written.stream().map(s -> s.conditions().getFirst().getReason()))
-                .containsExactly("ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified");
+                .containsExactly("ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified", "Verified");
+        assertThat(world.written.getLast().recoveryPoint()).isNotNull();
         assertThat(world.changes())
                 .as("first read-only, to find out who has written there")
                 .containsExactly("putReadOnly", "putRepository");
@@ -114,7 +115,7 @@ class RepositoryWorkflowTest {
 
     /** Each write would also reconcile everything that uses the repository. */
     @ParameterizedTest
-    @ValueSource(strings = {"repository", "newestSnapshots", "verifyRepository", "a node"})
+    @ValueSource(strings = {"repository", "listSnapshots", "verifyRepository", "a node"})
     void waitingStatusIsWrittenOnce(String missing) {
         world.silent = missing;
         world.verifyingNodes = missing.equals("a node") ? Set.of("es-1") : null;
@@ -132,7 +133,7 @@ class RepositoryWorkflowTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "putReadOnly, putReadOnly",
-        "newestSnapshots, putReadOnly",
+        "listSnapshots, putReadOnly",
         "putRepository, putReadOnly putRepository",
         "verifyRepository, putReadOnly putRepository"
     })
@@ -242,7 +243,7 @@ class RepositoryWorkflowTest {
     }
 
     @Test
-    void restartedOperatorOnlyReadsTheRegistration() {
+    void restartedOperatorOnlyReads() {
         ready();
         world.restartOperator();
         world.written.clear();
@@ -250,7 +251,7 @@ class RepositoryWorkflowTest {
         world.members = Set.of(); // not known yet
         world.reconcileAfter(Duration.ofMinutes(1));
         assertReady("True", "Verified", Duration.ofMinutes(9));
-        assertThat(world.requests).containsExactly("repository");
+        assertThat(world.requests).containsExactly("repository", "listSnapshots");
         assertThat(world.written).isEmpty();
         world.members = members;
         world.reconcile();
@@ -431,7 +432,7 @@ class RepositoryWorkflowTest {
     void registrationThatAnotherClientMakesInTheMeantimeIsNotItsOwn() {
         RepositoryInfo theirs =
                 new RepositoryInfo("fs", Optional.of("uuid"), Map.of("location", "/snap", "compress", "true"));
-        world.operator.before("newestSnapshots", () -> world.registered.put("r", theirs));
+        world.operator.before("listSnapshots", () -> world.registered.put("r", theirs));
         world.reconcile();
         assertReady("False", "NameTaken", RETRY);
         ready();

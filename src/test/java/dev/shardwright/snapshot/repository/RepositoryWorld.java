@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -111,8 +112,8 @@ class RepositoryWorld extends SimulatedRepository {
         }
 
         @Override
-        public Reply<Outcome<List<SnapshotInfo>>> newestSnapshots(String repository, int most) {
-            return answer("newestSnapshots", () -> super.newestSnapshots(repository, most));
+        public Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
+            return answer("listSnapshots", () -> super.listSnapshots(repository));
         }
 
         @Override

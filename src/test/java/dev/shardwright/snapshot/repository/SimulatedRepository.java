@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cluster.IdentitySupport;
@@ -49,6 +50,7 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     Optional<String> changing = Optional.empty();
     Optional<String> uuid = Optional.of(FakeElasticsearch.UUID);
     final List<SnapshotRepository> others = new ArrayList<>();
+    final List<Snapshot> snapshots = new ArrayList<>();
     final List<String> events = new ArrayList<>();
     LinkState clusterLookup = FOUND;
     RecoveryState recovery = RecoveryState.NONE;
@@ -167,6 +169,11 @@ public class SimulatedRepository extends SimulatedResource<SnapshotRepository, S
     @Override
     public RecoveryState recovery(SnapshotRepository repository) {
         return recovery;
+    }
+
+    @Override
+    public List<Snapshot> snapshots(SnapshotRepository repository) {
+        return snapshots;
     }
 
     @Override

@@ -96,7 +96,7 @@ class SuccessionTest {
     @Test
     void unreadableRepositoryOffersNothing() {
         world.recovery = new RecoveryState(Optional.of(LostCluster.from("")), true, false);
-        world.operator.lose("snapshots");
+        world.operator.lose("listSnapshots");
         world.reconcile();
         assertThat(world.resource.getStatus().recovery()).isNull();
     }
@@ -126,8 +126,6 @@ class SuccessionTest {
         assertThat(lost.choice("").message()).contains("started empty", "full (2026-01-01T01:00:01Z)");
         assertThat(lost.choice("before: '2026-01-01T03:00:01Z'").snapshot()).isEqualTo("empty");
         taken("restored", 2, "next", "here", 9);
-        assertThat(lost.choice("").snapshot())
-                .as("of a cluster that had the data, and has shrunk")
-                .isEqualTo("empty");
+        assertThat(lost.choice("").message()).contains("most of its data was deleted", "restored (");
     }
 }

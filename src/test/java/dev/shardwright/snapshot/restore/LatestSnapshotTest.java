@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,11 +37,9 @@ class LatestSnapshotTest {
     }
 
     private LatestSnapshot chosen(String spec) {
-        return LatestSnapshot.of(
-                snapshots,
+        return LatestSnapshot.of(FakeCatalog.of(snapshots),
                 Serialization.unmarshal("snapshot: _latest\n" + spec, RestoreSpec.class),
-                RestoreResources.repository("True"),
-                snapshot -> snapshot.indices().size());
+                RestoreResources.repository("True"));
     }
 
     @Test
@@ -54,7 +53,19 @@ class LatestSnapshotTest {
         taken("late", 20, null, "products");
         assertThat(chosen(""))
                 .isEqualTo(new LatestSnapshot(
-                        "late", Optional.of("The earlier snapshot whole of 2026-11-01T02:00:00Z also has orders")));
+                        "late", Optional.of("The earlier snapshot whole (2026-11-01T02:10:00Z) also has orders")));
+    }
+
+    @Test
+    void scheduleWithAnExclusionIsChosenAsForARecovery() {
+        taken("before-the-release", 1, List.of(), "orders", "cache-1");
+        Instant start = Instant.parse("2026-11-03T02:00:00Z");
+        FakeSnapshot run = new FakeSnapshot("nightly-20261103-020000-0a1b2c3d", Map.of(SnapshotMetadata.SELECTION, "some", SnapshotMetadata.EXCLUDES, "true"), start, start);
+        run.globalState = true;
+        run.indices.put("orders", new FakeIndex("orders", "orders", 1, Map.of()));
+        snapshots.add(run.info(Instant.MAX));
+        assertThat(chosen("").name()).isEqualTo(run.name);
+        assertThat(chosen("").note().orElseThrow()).contains("also has cache-1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
@@ -97,12 +98,12 @@ class InheritanceRuleTest {
                                 Instant.EPOCH)
                         .info(Instant.MAX))
                 .toList();
-        assertThat(InheritanceRule.runs(scene.schedule, earlier(true, true), all))
+        assertThat(InheritanceRule.runs(scene.schedule, earlier(true, true), FakeCatalog.of(all).newestFirst()))
                 .allMatch(Origin::isCopy)
                 .extracting(run -> run.getMetadata().getName())
-                .containsExactly("nightly-20261101-020000", "nightly-20261103-020000");
+                .containsExactlyInAnyOrder("nightly-20261101-020000", "nightly-20261103-020000");
         assertThat(InheritanceRule.runs(
-                        scene.schedule, keeping("nightly-20261102-020000", "nightly-20261103-020000"), all))
+                        scene.schedule, keeping("nightly-20261102-020000", "nightly-20261103-020000"), FakeCatalog.of(all).newestFirst()))
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactly("nightly-20261101-020000");
     }

@@ -1,9 +1,5 @@
-package dev.shardwright.snapshot.repository;
+package dev.shardwright.snapshot.catalog;
 
-import static dev.shardwright.snapshot.repository.SnapshotContent.series;
-
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.snapshot.SnapshotSizes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -14,48 +10,48 @@ import java.util.Set;
  *
  * @param isScheduleNamed whether the user has named its schedule, and so wants only its indices
  */
-record PassedOverRule(SnapshotInfo chosen, ClusterBackupRule backups, boolean isScheduleNamed, SnapshotSizes sizes) {
+record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean isScheduleNamed) {
     /** A nightly backup is at most this old, also when daylight saving time ends and the next run is late. */
     private static final Duration MUCH_NEWER = Duration.ofHours(26);
 
     /** What speaks for a snapshot that began after the chosen one. */
-    Optional<String> forNewer(SnapshotInfo newer) {
+    Optional<String> forNewer(CatalogEntry newer) {
         if (!hasWantedIndices(newer)) {
             return Optional.empty();
         }
-        Duration lead = Duration.between(Succession.start(chosen), Succession.start(newer));
+        Duration lead = Duration.between(chosen.start(), newer.start());
         if (lead.compareTo(MUCH_NEWER) > 0) {
             return Optional.of("is " + lead.toHours() + " hours newer");
         }
         if (!isScheduleNamed && isOnlyRegularBackup(newer)) {
             return Optional.of("is newer, but its schedule saves only a part of the cluster");
         }
-        return gain(newer) > sizes.total(chosen) / 4 ? Optional.of("has much more data") : Optional.empty();
+        return gain(newer) > chosen.bytes() / 4 ? Optional.of("has much more data") : Optional.empty();
     }
 
     /** What speaks for a snapshot with other indices. It can have the only copy of an excluded archive. */
-    Optional<String> forOtherIndices(SnapshotInfo other) {
-        return !isScheduleNamed && sizes.total(other) > 2 * sizes.total(chosen)
+    Optional<String> forOtherIndices(CatalogEntry other) {
+        return !isScheduleNamed && other.bytes() > 2 * chosen.bytes()
                 ? Optional.of("is more than twice as large")
                 : Optional.empty();
     }
 
     /** Features add indices with a dot to each snapshot, whatever it selects. */
-    private boolean hasWantedIndices(SnapshotInfo newer) {
-        Set<String> ofChosen = SnapshotContent.names(chosen);
-        return SnapshotContent.names(newer).stream()
+    private boolean hasWantedIndices(CatalogEntry newer) {
+        Set<String> ofChosen = chosen.names();
+        return newer.names().stream()
                 .anyMatch(name -> !name.startsWith(".") && (!isScheduleNamed || ofChosen.contains(name)));
     }
 
     /** A user accepts losing the time between two runs. That does not hold for the time since a manual snapshot. */
-    private boolean isOnlyRegularBackup(SnapshotInfo newer) {
-        return SnapshotContent.isComplete(newer) && series(newer).isPresent() && !backups.hasOtherRegularBackup(newer);
+    private boolean isOnlyRegularBackup(CatalogEntry newer) {
+        return newer.isComplete() && newer.series().isPresent() && !backups.hasOtherRegularBackup(newer);
     }
 
     /** The bytes by which its indices exceed those of the chosen snapshot. */
-    private long gain(SnapshotInfo newer) {
-        Map<String, Long> before = sizes.byIndex(chosen);
-        return sizes.byIndex(newer).entrySet().stream()
+    private long gain(CatalogEntry newer) {
+        Map<String, Long> before = chosen.content().sizes();
+        return newer.content().sizes().entrySet().stream()
                 .filter(index -> !isScheduleNamed || before.containsKey(index.getKey()))
                 .mapToLong(index -> Math.max(0, index.getValue() - before.getOrDefault(index.getKey(), 0L)))
                 .sum();

@@ -14,31 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RecoverySnapshotRuleTest {
+class RecoveryChoiceTest {
     private final LostCluster lost = new LostCluster();
-
-    private void assertTakes(FakeSnapshot snapshot) {
-        RecoveryChoice choice = lost.choice("");
-        assertThat(choice.snapshot()).as(choice.message()).isEqualTo(snapshot.name);
-    }
-
-    /** The recovery stops, names the candidates, and one edit chooses each. */
-    private void assertAsks(String fields, FakeSnapshot... candidates) {
-        RecoveryChoice choice = lost.choice(fields);
-        assertThat(choice.snapshot()).isNull();
-        for (FakeSnapshot candidate : candidates) {
-            assertThat(choice.message()).contains(candidate.name, "spec.restoreFrom.snapshot");
-            assertThat(lost.choice(fields + "\nsnapshot: " + candidate.name).snapshot())
-                    .isEqualTo(candidate.name);
-        }
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 4000})
     void scheduleWithAnExclusionComesBeforeAnOlderManualSnapshot(int hour) {
         FakeSnapshot manual = lost.manual("before-the-release", 0, ALL, "orders=120 cache-1=50");
         FakeSnapshot before = lost.run("nightly", hour - 1, NO_CACHE, "orders=400");
-        assertTakes(lost.run("nightly", hour, NO_CACHE, "orders=500 invoices=70"));
+        lost.assertTakes(lost.run("nightly", hour, NO_CACHE, "orders=500 invoices=70"));
         assertThat(lost.choice("").message()).contains(manual.name, "cache-1");
         assertThat(lost.choice("").alternatives().getFirst()).startsWith(before.name);
         assertThat(lost.choice("before: '" + before.end + "'").snapshot()).isEqualTo(before.name);
@@ -46,19 +30,19 @@ class RecoverySnapshotRuleTest {
 
     @Test
     void scheduleWithAnExclusionIsTheOnlyBackup() {
-        assertTakes(lost.run("nightly", 1, NO_CACHE, "orders=500"));
+        lost.assertTakes(lost.run("nightly", 1, NO_CACHE, "orders=500"));
     }
 
     @Test
     void exclusionWasAddedToTheSchedule() {
         lost.run("nightly", 0, ALL, "orders=490 cache-1=50");
-        assertTakes(lost.run("nightly", 24, NO_CACHE, "orders=500"));
+        lost.assertTakes(lost.run("nightly", 24, NO_CACHE, "orders=500"));
     }
 
     @Test
     void scheduleWasRenamed() {
         lost.run("daily", 0, NO_CACHE, "orders=120 logs-1=50");
-        assertTakes(lost.run("nightly", 4000, NO_CACHE, "orders=500 logs-2=50"));
+        lost.assertTakes(lost.run("nightly", 4000, NO_CACHE, "orders=500 logs-2=50"));
     }
 
     @Test
@@ -66,7 +50,7 @@ class RecoverySnapshotRuleTest {
         lost.run("nightly", 0, NO_CACHE, "orders=500 logs=50");
         FakeSnapshot alike = lost.manual("alike", 1, NO_CACHE, "orders=510 logs=50");
         lost.manual("quick", 2, "* -logs", "orders=520");
-        assertTakes(alike);
+        lost.assertTakes(alike);
     }
 
     @Test
@@ -74,7 +58,7 @@ class RecoverySnapshotRuleTest {
         lost.manual("before-the-release", 0, ALL, "orders=120");
         FakeSnapshot run = lost.run("nightly", 1, NO_CACHE, "orders=500 invoices=70");
         run.metadata.remove(EXCLUDES);
-        assertTakes(run);
+        lost.assertTakes(run);
     }
 
     @Test
@@ -82,18 +66,18 @@ class RecoverySnapshotRuleTest {
         FakeSnapshot manual = lost.manual("before-the-release", 0, ALL, "orders=120 cache-1=90000");
         FakeSnapshot run = lost.run("nightly", 1, NO_CACHE, "orders=500");
         run.metadata.remove(EXCLUDES);
-        assertAsks("", manual, run);
+        lost.assertAsks("", manual, run);
         assertThat(lost.choice("schedule: nightly").snapshot()).isEqualTo(run.name);
     }
 
     @Test
     void scheduleOfSomeIndicesAndAnOldManualSnapshot() {
-        assertAsks("", lost.manual("old", 0, ALL, "orders=120 logs=50"), lost.run("logs", 4000, "logs*", "logs=50"));
+        lost.assertAsks("", lost.manual("old", 0, ALL, "orders=120 logs=50"), lost.run("logs", 4000, "logs*", "logs=50"));
     }
 
     @Test
     void excludedArchiveIsOnlyInTheManualSnapshot() {
-        assertAsks(
+        lost.assertAsks(
                 "",
                 lost.manual("once", 0, ALL, "orders=120 archive=9000"),
                 lost.run("nightly", 4000, "* -archive", "orders=500"));
@@ -102,20 +86,20 @@ class RecoverySnapshotRuleTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void twoSchedulesShareTheIndices(int hour) {
-        assertAsks("", lost.run("logs", hour, "logs*", "logs=50"), lost.run("rest", 1, "* -logs*", "orders=500"));
+        lost.assertAsks("", lost.run("logs", hour, "logs*", "logs=50"), lost.run("rest", 1, "* -logs*", "orders=500"));
     }
 
     @Test
     void wholeClusterOfLastNightComesBeforeAnHourlyPart() {
         FakeSnapshot whole = lost.run("nightly", 0, ALL, "orders=500 logs=50");
         FakeSnapshot part = lost.run("hourly", 23, "* -logs*", "orders=510");
-        assertTakes(whole);
+        lost.assertTakes(whole);
         assertThat(lost.choice("").message()).contains(part.name);
     }
 
     @Test
     void partIsDaysNewerThanTheWholeCluster() {
-        assertAsks(
+        lost.assertAsks(
                 "", lost.run("weekly", 0, ALL, "orders=500 logs=50"), lost.run("hourly", 72, "* -logs*", "orders=500"));
     }
 
@@ -124,16 +108,16 @@ class RecoverySnapshotRuleTest {
         FakeSnapshot whole = lost.run("nightly", 0, ALL, "orders=120 logs=50");
         FakeSnapshot part = lost.manual("after-the-import", 1, "orders", "orders=500");
         lost.manual("small", 2, "logs", "logs=50");
-        assertAsks("", whole, part);
+        lost.assertAsks("", whole, part);
     }
 
     @Test
     void scheduleLacksTheGlobalStateOrTheUsers() {
         FakeSnapshot manual = lost.manual("old", 0, ALL, "orders=120 .security-7=5");
-        assertAsks("", manual, lost.run("nightly", 1, NO_CACHE, "orders=500"));
+        lost.assertAsks("", manual, lost.run("nightly", 1, NO_CACHE, "orders=500"));
         FakeSnapshot run = lost.run("nightly", 2, NO_CACHE, "orders=500 .security-7=5");
         run.globalState = false;
-        assertAsks("", manual, run);
+        lost.assertAsks("", manual, run);
     }
 
     @Test
@@ -141,17 +125,17 @@ class RecoverySnapshotRuleTest {
         FakeSnapshot complete = lost.run("nightly", 0, ALL, "orders=500");
         FakeSnapshot partial = lost.run("nightly", 500, ALL, "orders=500");
         partial.outcome = SnapshotInfo.State.PARTIAL;
-        assertAsks("", complete);
+        lost.assertAsks("", complete);
         assertThat(lost.choice("").message()).contains(partial.name);
-        assertThat(lost.choice("snapshot: " + partial.name).snapshot()).isNull();
+        assertThat(lost.choice("snapshot: " + partial.name).partial()).isTrue();
         partial.outcome = SnapshotInfo.State.FAILED;
-        assertTakes(complete);
+        lost.assertTakes(complete);
     }
 
     @Test
     void namedScheduleHasEndedLongAgo() {
         FakeSnapshot old = lost.run("daily", 0, ALL, "orders=500");
-        assertAsks("schedule: daily", old, lost.run("nightly", 4000, ALL, "orders=500"));
+        lost.assertAsks("schedule: daily", old, lost.run("nightly", 4000, ALL, "orders=500"));
 
         lost.world.resource.setSpec(Serialization.unmarshal(
                 "--- {clusterRef: {name: es}, fs: {location: /snap}, readOnly: true}", SnapshotRepositorySpec.class));
@@ -171,15 +155,15 @@ class RecoverySnapshotRuleTest {
         lost.run("daily", 24, ALL, "orders=100 deleted=50");
         FakeSnapshot manual = lost.manual("yesterday", 300, ALL, "orders=490 cache-1=5");
         FakeSnapshot run = lost.run("hourly", 320, NO_CACHE, "orders=500");
-        assertTakes(run);
+        lost.assertTakes(run);
         run.metadata.remove(EXCLUDES);
-        assertAsks("", manual, run);
+        lost.assertAsks("", manual, run);
     }
 
     @Test
     void monthlyScheduleIsNotRetired() {
         lost.run("monthly", 0, ALL, "orders=500 logs=50");
-        assertAsks(
+        lost.assertAsks(
                 "",
                 lost.run("monthly", 744, ALL, "orders=500 logs=50"),
                 lost.run("hourly", 1400, "* -logs*", "orders=500"));
@@ -190,14 +174,14 @@ class RecoverySnapshotRuleTest {
         lost.run("hourly", 1, "orders-*", "orders-6=50 orders-7=50");
         FakeSnapshot nightly = lost.run("nightly", 2, NO_CACHE, "orders-7=50 goods=500");
         lost.run("hourly", 9, "orders-*", "orders-7=50 orders-8=5");
-        assertTakes(nightly);
+        lost.assertTakes(nightly);
     }
 
     @Test
     void excludedIndicesHaveAManualSnapshotOfTheirOwn() {
         FakeSnapshot logs = lost.manual("by-hand", 0, "logs-*", "logs-1=9000");
         FakeSnapshot run = lost.run("rest", 1, "* -logs-*", "orders=500");
-        assertAsks("", logs, run);
+        lost.assertAsks("", logs, run);
         assertThat(lost.choice("snapshot: " + run.name).message()).contains(logs.name, "logs-1");
     }
 
@@ -216,10 +200,10 @@ class RecoverySnapshotRuleTest {
     @ValueSource(ints = {1, 48, 300})
     void snapshotThatIlmMountsIsNoCandidate(int hour) {
         FakeSnapshot run = lost.run("weekly", 0, ALL, "orders=100 logs-1=50");
-        FakeSnapshot mounted = lost.manual("2025.01.03-shrink-logs-1-policy", hour, ALL, "shrink-logs-1=50");
+        FakeSnapshot mounted = lost.manual("2025.01.03-shrink-logs-1-policy-k3tq_x9rsmyb7", hour, ALL, "shrink-logs-1=50");
         mounted.metadata.clear();
         mounted.globalState = false;
-        assertTakes(run);
+        lost.assertTakes(run);
     }
 
     @Test
@@ -229,7 +213,7 @@ class RecoverySnapshotRuleTest {
                 .get(".geoip_databases");
         geoip.system = true;
         geoip.feature = "geoip";
-        assertTakes(lost.run("nightly", 100, NO_CACHE, "orders=500"));
+        lost.assertTakes(lost.run("nightly", 100, NO_CACHE, "orders=500"));
     }
 
     @Test

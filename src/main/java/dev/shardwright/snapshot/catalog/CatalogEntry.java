@@ -1,0 +1,168 @@
+package dev.shardwright.snapshot.catalog;
+
+import dev.shardwright.trust.DoubtRule;
+import java.util.function.Function;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import dev.shardwright.kubernetes.Timestamps;
+import java.util.TreeSet;
+
+/** A snapshot in a {@link SnapshotCatalog}, which has one object for each. The first question about its indices costs a request. */
+public final class CatalogEntry {
+    public static final String GLOBAL_STATE = "the global state";
+
+    /** A snapshot lists a feature only while it has an index, and the indices of these come and go. */
+    private static final Set<String> TEMPORARY_FEATURES = Set.of("geoip", "async_search", "tasks", "searchable_snapshots");
+
+    /** The day, the index, the policy and a UUID. */
+    private static final Pattern NAME_FROM_ILM = Pattern.compile("[0-9]{4}[.][0-9]{2}[.][0-9]{2}-.+-[a-z0-9_-]{22}");
+
+    private final SnapshotSummary summary;
+    private final Supplier<SnapshotContent> content;
+    private final Optional<String> schedule;
+
+    CatalogEntry(SnapshotSummary summary, Supplier<SnapshotContent> content) {
+        this.summary = summary;
+        this.content = content;
+        this.schedule = SnapshotMetadata.schedule(summary.name());
+    }
+
+    /** The newest snapshot of each kind. */
+    static List<CatalogEntry> newestOfEach(Stream<CatalogEntry> newestFirst) {
+        return newestOfEach(newestFirst, CatalogEntry::kind);
+    }
+
+    static List<CatalogEntry> newestOfEach(Stream<CatalogEntry> newestFirst, Function<CatalogEntry, ?> kind) {
+        Map<Object, CatalogEntry> newest = new LinkedHashMap<>();
+        newestFirst.forEachOrdered(entry -> newest.putIfAbsent(kind.apply(entry), entry));
+        return List.copyOf(newest.values());
+    }
+
+    public SnapshotSummary summary() {
+        return summary;
+    }
+
+    public String name() {
+        return summary.name();
+    }
+
+    public Instant start() {
+        return summary.start().orElse(Instant.EPOCH);
+    }
+
+    public Optional<String> metadata(String key) {
+        return Optional.ofNullable(summary.metadata().get(key));
+    }
+
+    /** The UUID of the cluster that has taken it; empty if the operator has not started it. */
+    public Optional<String> cluster() {
+        return metadata(SnapshotMetadata.CLUSTER);
+    }
+
+    public Optional<String> schedule() {
+        return schedule;
+    }
+
+    /** The schedule or the SLM policy that has taken it. */
+    public Optional<String> series() {
+        return schedule.or(() -> metadata("policy"));
+    }
+
+    /** Is equal for snapshots with the same patterns. If they are not recorded, it is equal within a series. */
+    public String selection() {
+        return metadata(SnapshotMetadata.SELECTION).orElseGet(() -> "of " + series().orElse(name()));
+    }
+
+    /** Snapshots of one kind differ only in their time. */
+    List<?> kind() {
+        return List.of(series(), selection(), summary.state());
+    }
+
+    boolean recordsSelection() {
+        return metadata(SnapshotMetadata.SELECTION).isPresent();
+    }
+
+    /** Whether it is known to be of the whole cluster. */
+    public boolean isOfCluster() {
+        return selection().startsWith(DoubtRule.OF_CLUSTER);
+    }
+
+    /** Whether it is known to be of the whole cluster except some indices. */
+    public boolean hasOnlyExclusions() {
+        return metadata(SnapshotMetadata.EXCLUDES).equals(Optional.of("true"));
+    }
+
+    public boolean isComplete() {
+        return summary.state() == SnapshotInfo.State.SUCCESS;
+    }
+
+    /** A partial snapshot has the data of all its other shards. */
+    public boolean hasData() {
+        return isComplete() || summary.state() == SnapshotInfo.State.PARTIAL;
+    }
+
+    public boolean hasGlobalState() {
+        return summary.globalState().orElse(false);
+    }
+
+    /** ILM takes a snapshot of one old index in order to mount it. That is no backup, and has no new data. */
+    boolean isOfIlm() {
+        return summary.metadata().isEmpty() && !summary.globalState().orElse(true) && NAME_FROM_ILM.matcher(name()).matches();
+    }
+
+    /** The global state and the features that it has, in words. */
+    List<String> state() {
+        return Stream.concat(
+                        hasGlobalState() ? Stream.of(GLOBAL_STATE) : Stream.empty(),
+                        summary.featureStates().stream().filter(feature -> !TEMPORARY_FEATURES.contains(feature)).sorted().map("the feature "::concat))
+                .toList();
+    }
+
+    public List<String> stateNotIn(CatalogEntry other) {
+        return state().stream().filter(Predicate.not(other.state()::contains)).toList();
+    }
+
+    public SnapshotInfo info() {
+        return content.get().info();
+    }
+
+    /** Data streams and indices, without those of features. Backing indices are left out, because each rollover changes them. */
+    public SortedSet<String> names() {
+        return content.get().names();
+    }
+
+    public SortedSet<String> namesNotIn(CatalogEntry other) {
+        SortedSet<String> names = new TreeSet<>(names());
+        names.removeAll(other.names());
+        return names;
+    }
+
+    SnapshotContent content() {
+        return content.get();
+    }
+
+    /** Without its system indices. */
+    long bytes() {
+        return content().sizes().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Its name, with its end: that is the time for the field before. */
+    public String describe() {
+        return ShortText.of(name(), 255)
+                + summary.end().map(end -> " (" + Timestamps.text(end) + ")").orElse("")
+                + (isComplete() ? "" : " in the state " + summary.state());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.shardwright.snapshot.catalog;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
+
+/**
+ * The snapshots of a repository at one moment. A thousand snapshots can have millions of index names, so the catalog has
+ * only their summaries, and reads the indices of those that a rule asks about. A snapshot never changes, so rules stay pure.
+ */
+public final class SnapshotCatalog {
+    /** So many lists of indices are held in memory. */
+    private static final int HELD = 12;
+
+    private final List<CatalogEntry> newestFirst;
+    private final List<ListedSnapshot> unreadable;
+    private final Storage storage;
+    private final SequencedMap<String, SnapshotContent> held = new LinkedHashMap<>();
+
+    /** Reads from the repository. Without an answer, each method throws an exception that ends the decision. */
+    public interface Storage {
+        SnapshotInfo info(String snapshot);
+
+        Map<String, Long> sizes(String snapshot);
+
+        /** The UUIDs of the snapshots that began at this time or later; empty if one of them cannot be read. */
+        Optional<Set<String>> since(Instant start);
+    }
+
+    public SnapshotCatalog(Collection<SnapshotSummary> readable, List<ListedSnapshot> unreadable, Storage storage) {
+        this.unreadable = unreadable.stream().sorted(Comparator.comparing(ListedSnapshot::name)).toList();
+        this.storage = storage;
+        this.newestFirst = readable.stream()
+                .map(summary -> new CatalogEntry(summary, () -> content(summary.name())))
+                .sorted(Comparator.comparing(CatalogEntry::start).thenComparing(CatalogEntry::name).reversed())
+                .toList();
+    }
+
+    /** The snapshots that can be read, in any state. */
+    public List<CatalogEntry> newestFirst() {
+        return newestFirst;
+    }
+
+    /** The snapshots that are listed, and cannot be read. */
+    public List<ListedSnapshot> unreadable() {
+        return unreadable;
+    }
+
+    public int size() {
+        return newestFirst.size() + unreadable.size();
+    }
+
+    /** The unreadable snapshots that are not known to have begun before this time. */
+    public List<ListedSnapshot> unreadableSince(Instant start) {
+        if (unreadable.isEmpty()) {
+            return List.of();
+        }
+        Optional<Set<String>> since = storage.since(start);
+        return unreadable.stream()
+                .filter(listed -> since.map(uuids -> uuids.contains(listed.uuid())).orElse(true))
+                .toList();
+    }
+
+    private SnapshotContent content(String name) {
+        SnapshotContent content = held.containsKey(name) ? held.get(name) : new SnapshotContent(storage.info(name), () -> storage.sizes(name));
+        held.putLast(name, content);
+        if (held.size() > HELD) {
+            held.pollFirstEntry();
+        }
+        return content;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.shardwright.snapshot.catalog;
+
+import java.util.List;
+
+/** The answer of the {@link SnapshotChoiceRule}. */
+public sealed interface SnapshotChoice {
+    /**
+     * This snapshot is plainly the best one.
+     *
+     * @param notes what other snapshots have in addition, as sentences
+     * @param earlier a few that could take its place
+     */
+    record Taken(CatalogEntry snapshot, List<String> notes, List<CatalogEntry> earlier) implements SnapshotChoice {}
+
+    /**
+     * Only a user can choose.
+     *
+     * @param why with the way out
+     * @param candidates the best one first
+     */
+    record Unclear(String why, List<CatalogEntry> candidates) implements SnapshotChoice {}
+
+    /** No snapshot is what was asked for. */
+    record NoneFits(String why) implements SnapshotChoice {}
+}

@@ -1,0 +1,53 @@
+package dev.shardwright.snapshot.catalog;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import dev.shardwright.snapshot.verification.MemberNames;
+import java.util.Optional;
+import java.util.Set;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import java.util.SortedSet;
+import java.util.function.Supplier;
+import java.util.TreeSet;
+
+/** The indices of a snapshot. Their sizes are read when they are needed. */
+final class SnapshotContent {
+    private final SnapshotInfo info;
+    private final Supplier<Map<String, Long>> read;
+    private final Map<String, String> owners = new HashMap<>();
+    private final SortedSet<String> names;
+    private Optional<Map<String, Long>> sizes = Optional.empty();
+
+    SnapshotContent(SnapshotInfo info, Supplier<Map<String, Long>> sizes) {
+        this.info = info;
+        this.read = sizes;
+        Set<String> streams = Set.copyOf(info.dataStreams());
+        info.indices().forEach(index -> owners.put(index, MemberNames.stream(index, streams).orElse(index)));
+        info.featureIndices().forEach(owners::remove);
+        this.names = new TreeSet<>(streams);
+        names.addAll(owners.values());
+    }
+
+    SnapshotInfo info() {
+        return info;
+    }
+
+    SortedSet<String> names() {
+        return Collections.unmodifiableSortedSet(names);
+    }
+
+    /** Whether an index, or its data stream, has a name without a dot. Elasticsearch and Kibana create the others. */
+    boolean isOfApplication(String index) {
+        return !owners.getOrDefault(index, ".").startsWith(".");
+    }
+
+    Map<String, Long> sizes() {
+        if (sizes.isEmpty()) {
+            Map<String, Long> all = new HashMap<>(read.get());
+            info.featureIndices().forEach(all::remove);
+            sizes = Optional.of(Collections.unmodifiableMap(all));
+        }
+        return sizes.get();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.shardwright.snapshot.catalog;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Recognizes the snapshots of a cluster that has replaced a lost one without getting its data. A restored cluster begins
+ * with about the size of the lost one.
+ *
+ * @param newestFirst the complete snapshots
+ * @param counts whether one of them can be compared with the chosen one
+ */
+record SuccessorRule(CatalogEntry chosen, List<CatalogEntry> newestFirst, Predicate<CatalogEntry> counts) {
+    /** Each earlier cluster costs a request. */
+    private static final int CLUSTERS = 3;
+
+    /** The last snapshot of each cluster that has written before the one that took the chosen snapshot. */
+    List<CatalogEntry> predecessors() {
+        Map<Optional<String>, CatalogEntry> last = new LinkedHashMap<>();
+        for (CatalogEntry other : newestFirst.subList(newestFirst.indexOf(chosen), newestFirst.size())) {
+            boolean isOfAnother = chosen.cluster().isPresent() && other.cluster().isPresent() && !other.cluster().equals(chosen.cluster());
+            if (isOfAnother && last.size() < CLUSTERS && !last.containsKey(other.cluster()) && counts.test(other)) {
+                last.put(other.cluster(), other);
+            }
+        }
+        return List.copyOf(last.values());
+    }
+
+    /** A predecessor with more than twice the size of the chosen snapshot, and of the first one of its cluster. */
+    Optional<CatalogEntry> largerPredecessor() {
+        return predecessors().stream().filter(lost -> lost.bytes() > 2 * chosen.bytes() && lost.bytes() > 2 * first().bytes()).findFirst();
+    }
+
+    private CatalogEntry first() {
+        return newestFirst.reversed().stream().filter(other -> other.cluster().equals(chosen.cluster()) && counts.test(other)).findFirst().orElse(chosen);
+    }
+}

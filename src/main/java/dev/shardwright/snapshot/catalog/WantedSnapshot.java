@@ -1,0 +1,50 @@
+package dev.shardwright.snapshot.catalog;
+
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.kubernetes.Timestamps;
+
+/**
+ * What a user asks of a catalog.
+ *
+ * @param before as the user has written it
+ * @param isCopy whether the data goes into another cluster, while the original lives on
+ * @param part what a Restore needs; empty for a recovery, which needs the whole cluster
+ */
+public record WantedSnapshot(Optional<String> schedule, Optional<String> before, Optional<String> name, boolean isCopy, Optional<Part> part) {
+
+    /** The indices and the state that a Restore names. */
+    public interface Part {
+        boolean isIn(CatalogEntry snapshot);
+
+        /** Its names that one snapshot has, and the other lacks. */
+        List<String> onlyIn(CatalogEntry one, CatalogEntry other);
+    }
+
+    public static WantedSnapshot forRecovery(RestoreFrom from, boolean isCopy) {
+        return new WantedSnapshot(Optional.ofNullable(from.schedule()), Optional.ofNullable(from.before()), Optional.ofNullable(from.snapshot()), isCopy, Optional.empty());
+    }
+
+    public static WantedSnapshot forRestore(RestoreSpec spec, Part part) {
+        Optional<RestoreSpec.Latest> latest = Optional.ofNullable(spec.latest());
+        return new WantedSnapshot(latest.map(RestoreSpec.Latest::scheduleName), latest.map(RestoreSpec.Latest::before), Optional.empty(), false, Optional.of(part));
+    }
+
+    public Optional<Instant> time() {
+        return before.flatMap(Timestamps::parse);
+    }
+
+    /** People copy times without fractions of a second. */
+    public boolean isInTime(CatalogEntry snapshot) {
+        return time().filter(snapshot.summary().end().orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS)::isAfter).isEmpty();
+    }
+
+    public boolean isOfSchedule(String snapshot) {
+        return schedule.isEmpty() || schedule.equals(SnapshotMetadata.schedule(snapshot));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.snapshot.RecoveryPointBuilder;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.api.RestoreFrom;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotChoice;
+import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
+
+/**
+ * Says what a recovery from a repository would do now. Only the repository that spec.restoreFrom names asks for an action.
+ *
+ * @param declared spec.restoreFrom, if it names this repository
+ */
+record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> declared, String clusterUuid) {
+    private static final String PAGE = "docs/disaster-recovery.md#what-a-loss-would-cost";
+
+    String request() {
+        return RecoveryState.request(clusterUuid, from());
+    }
+
+    /** @param resources the Snapshots of the repository */
+    RecoveryPoint of(SnapshotCatalog catalog, LivingData living, List<Snapshot> resources) {
+        RecoveryPointBuilder point = point()
+                .newest(catalog.newestFirst().stream().filter(CatalogEntry::isComplete).findFirst().map(CatalogEntry::name).orElse(null))
+                .unreadable(RecoveryPoint.Parts.of(catalog.unreadable().stream().map(one -> ShortText.of(one.name(), 255)).toList()));
+        if (catalog.size() == 0) {
+            return finish(withoutSnapshot(point, living));
+        }
+        return finish(switch (SnapshotChoiceRule.choose(catalog, WantedSnapshot.forRecovery(from(), isCopy()))) {
+            case SnapshotChoice.NoneFits(var why) -> stops(point, why);
+            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why).kept(candidates.stream().map(CatalogEntry::name).toList());
+            case SnapshotChoice.Taken taken -> restores(point, new LossRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
+        });
+    }
+
+    /** What the last known point has kept stays kept. */
+    RecoveryPoint unknown(String why, Optional<RecoveryPoint> last) {
+        return finish(point().outcome(RecoveryPoint.Outcome.Unknown)
+                .kept(last.map(RecoveryPoint::kept).orElse(List.of()))
+                .message("what a recovery would bring back is not known: " + why + last.filter(point -> !point.kept().isEmpty()).map(point -> ". Before, it would have used " + listed(point.kept())).orElse(""))
+                .action("find out why the snapshots cannot be compared with the cluster: see status.recoveryPoint"));
+    }
+
+    private RecoveryPointBuilder withoutSnapshot(RecoveryPointBuilder point, LivingData living) {
+        Set<String> data = living.savedBy(List.of());
+        boolean waits = from().waitsIfNone(isCopy());
+        String result = "a recovery would " + (waits ? "wait" : "start empty") + ", because SnapshotRepository " + point.repository() + " has no snapshot";
+        return point.outcome(waits ? RecoveryPoint.Outcome.Stops : RecoveryPoint.Outcome.StartsEmpty)
+                .missing(RecoveryPoint.Parts.of(data))
+                .message(result)
+                .action(waits || !data.isEmpty() ? "take a Snapshot" + (isCopy() ? " of the original: " : ": ") + result : null);
+    }
+
+    private static RecoveryPointBuilder stops(RecoveryPointBuilder point, String why) {
+        return point.outcome(RecoveryPoint.Outcome.Stops)
+                .message("a recovery would stop, and say: " + why)
+                .action("check the backups: a recovery would stop and wait for you. See status.recoveryPoint, and " + PAGE);
+    }
+
+    private RecoveryPointBuilder restores(RecoveryPointBuilder point, LossRule rule) {
+        CatalogEntry chosen = rule.snapshot();
+        Map<LossRule.Cause, List<String>> losses = rule.losses();
+        List<String> missing = losses.get(LossRule.Cause.MISSING);
+        return point.outcome(RecoveryPoint.Outcome.Restores)
+                .snapshot(chosen.name())
+                .startedAt(Timestamps.text(chosen.start()))
+                .kept(List.of(chosen.name()))
+                .missing(RecoveryPoint.Parts.of(missing))
+                .excluded(RecoveryPoint.Parts.of(losses.get(LossRule.Cause.EXCLUDED)))
+                .newer(RecoveryPoint.Parts.of(losses.get(LossRule.Cause.NEWER)))
+                .message("a recovery would go back to " + Timestamps.text(chosen.start()) + ", with snapshot " + ShortText.of(chosen.name(), 255)
+                        + sentence("Missing", missing)
+                        + sentence("Excluded", losses.get(LossRule.Cause.EXCLUDED))
+                        + sentence("Newer than the snapshot", losses.get(LossRule.Cause.NEWER)))
+                .action(isCopy() ? null : action(missing, Optional.ofNullable(point.unreadable())).orElse(null));
+    }
+
+    private Optional<String> action(List<String> missing, Optional<RecoveryPoint.Parts> unreadable) {
+        if (from().snapshot() != null) {
+            return Optional.of("remove spec.restoreFrom.snapshot: the next recovery would go back to " + from().snapshot());
+        }
+        if (from().before() != null) {
+            return Optional.of("remove spec.restoreFrom.before: the next recovery would go back to " + from().before());
+        }
+        if (!missing.isEmpty()) {
+            return Optional.of("a recovery would not bring back " + listed(missing) + ". Let the next snapshot save that, or exclude it: " + PAGE);
+        }
+        return unreadable.map(lost -> "find out why these snapshots cannot be read, then put their files back or delete them: " + listed(lost.names()));
+    }
+
+    /** The Snapshot of a lost cluster can be gone, but each one with the same selection has the same patterns. */
+    private static Optional<List<String>> patterns(CatalogEntry snapshot, List<Snapshot> resources) {
+        return resources.stream()
+                .map(resource -> resource.getSpec().indices())
+                .distinct()
+                .filter(patterns -> SnapshotMetadata.selection(patterns).equals(snapshot.selection()))
+                .findFirst();
+    }
+
+    private static String sentence(String beginning, List<String> names) {
+        return names.isEmpty() ? "" : ". " + beginning + ": " + listed(names);
+    }
+
+    private static String listed(List<String> names) {
+        return ShortText.of(ShortList.of(names, 5), 300);
+    }
+
+    private RecoveryPointBuilder point() {
+        return RecoveryPointBuilder.builder().repository(repository.getMetadata().getName()).request(request());
+    }
+
+    private RecoveryPoint finish(RecoveryPointBuilder point) {
+        return point.action(declared.isPresent() ? point.action() : null).kept(declared.isPresent() && !isCopy() ? point.kept() : List.of()).build();
+    }
+
+    private RestoreFrom from() {
+        return declared.orElseGet(() -> RestoreFrom.defaults(repository));
+    }
+
+    private boolean isCopy() {
+        return repository.getSpec().readOnly();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.time.Duration;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import java.time.Instant;
+import java.util.List;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import java.util.Set;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import java.util.stream.Stream;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
+
+/** Compares snapshots with the spec of a Restore. */
+record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
+    /** A hint costs a request for each snapshot that it looks at. */
+    private static final int SEARCHED = 100;
+
+    /** Whether it has all that the spec names. A snapshot of only a feature is not a backup of the indices. */
+    @Override
+    public boolean isIn(CatalogEntry snapshot) {
+        boolean hasState = snapshot.summary().featureStates().containsAll(Features.of(spec))
+                && (!spec.includeGlobalState() || snapshot.summary().globalState().orElse(true));
+        if (!hasState || Features.excludesAllIndices(spec)) {
+            return hasState;
+        }
+        Set<String> names = names(snapshot).collect(Collectors.toSet());
+        return spec.indices().isEmpty()
+                ? Features.hasOtherIndices(snapshot.info())
+                : new Expressions(spec.indices()).plainNames().allMatch(names::contains) && names.stream().anyMatch(this::isSelected);
+    }
+
+    @Override
+    public List<String> onlyIn(CatalogEntry one, CatalogEntry other) {
+        Set<String> others = names(other).collect(Collectors.toSet());
+        return names(one).filter(name -> isSelected(name) && !others.contains(name)).sorted().toList();
+    }
+
+    /** The end of a refusal: the snapshot that fits and is nearest by name, schedule and time. */
+    String hint(SnapshotCatalog catalog, String refused) {
+        WantedSnapshot wanted = WantedSnapshot.forRestore(spec, this);
+        List<CatalogEntry> others = catalog.newestFirst().stream().filter(snapshot -> snapshot.isComplete() && !snapshot.name().equals(refused)).toList();
+        Instant time = wanted.time()
+                .or(() -> Stream.concat(catalog.newestFirst().stream().filter(snapshot -> snapshot.name().equals(refused)), others.stream()).findFirst().map(CatalogEntry::start))
+                .orElse(Instant.EPOCH);
+        return others.stream()
+                .sorted(Comparator.comparing((CatalogEntry snapshot) -> !snapshot.name().startsWith(refused))
+                        .thenComparing(snapshot -> !wanted.isOfSchedule(snapshot.name()))
+                        .thenComparing(snapshot -> Duration.between(snapshot.start(), time).abs()))
+                .limit(SEARCHED)
+                .filter(this::isIn)
+                .findFirst()
+                .map(nearest -> ". The nearest snapshot that fits is " + nearest.describe())
+                .orElse(others.size() > SEARCHED || !catalog.unreadable().isEmpty()
+                        ? ". None of the " + Math.min(others.size(), SEARCHED) + " nearest snapshots that can be read fits"
+                        : ". No other snapshot in the repository fits");
+    }
+
+    private boolean isSelected(String name) {
+        return new Expressions(spec.indices()).selects(name, name.startsWith("."));
+    }
+
+    private static Stream<String> names(CatalogEntry snapshot) {
+        return Stream.concat(snapshot.info().indices().stream(), snapshot.info().dataStreams().stream());
+    }
+}

@@ -1,0 +1,110 @@
+package dev.shardwright.snapshot.repository;
+
+import dev.shardwright.snapshot.verification.CarriedCounts;
+import dev.shardwright.snapshot.verification.Counts;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.verification.IndexCount;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import static dev.shardwright.snapshot.repository.LostCluster.ALL;
+import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+/** The newest snapshot selects the whole cluster, and still lacks what earlier ones have. */
+class PoorNewestSnapshotTest {
+    private final LostCluster lost = new LostCluster();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "orders=1", "invoices=20", ".kibana-event-log=9000"})
+    void runAfterAWipe(String left) {
+        FakeSnapshot full = lost.run("nightly", 0, ALL, "orders=320 invoices=20 .kibana-event-log=9000");
+        FakeSnapshot wiped = lost.run("nightly", 24, ALL, left);
+        lost.assertAsks("", wiped, full);
+        lost.assertAsks("schedule: nightly", wiped, full);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, orders=1", "37, orders=1", "190, orders=1", "600, ''"})
+    void lastRunBeforeTheWipeIsOffered(int runsSince, String left) {
+        IntStream.range(0, 200).forEach(hour -> lost.run("hourly", hour, NO_CACHE, "orders=300"));
+        FakeSnapshot last = lost.run("hourly", 200, NO_CACHE, "orders=320");
+        IntStream.rangeClosed(1, runsSince).forEach(hour -> lost.run("hourly", 200 + hour, NO_CACHE, left));
+        lost.assertAsks("", last);
+    }
+
+    @Test
+    void clusterThatHasBeenSmallerForMoreThanAWeek() {
+        lost.manual("before-the-cleanup", 0, ALL, "orders=100 logs=900");
+        lost.run("nightly", 1, ALL, "orders=100 logs=900");
+        IntStream.range(1, 10).forEach(day -> lost.run("nightly", 24 * day, ALL, "orders=100"));
+        lost.assertTakes(lost.run("nightly", 240, ALL, "orders=100"));
+    }
+
+    @Test
+    void deletedIndexIsNamed() {
+        FakeSnapshot before = lost.run("nightly", 0, ALL, "orders=320 invoices=20");
+        lost.assertTakes(lost.run("nightly", 24, ALL, "orders=320"));
+        assertThat(lost.choice("").message()).contains("invoices", before.name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9000, 0, false", "9000, 100, false", "900, 320, true"})
+    void documentsCountMoreThanBytes(int bytes, int documents, boolean goesOn) {
+        counted(lost.run("nightly", 0, ALL, "orders=9000"), 320);
+        counted(lost.run("nightly", 24, ALL, "orders=" + bytes), documents);
+        assertThat(lost.choice("").snapshot() != null).isEqualTo(goesOn);
+    }
+
+    private static void counted(FakeSnapshot snapshot, int documents) {
+        IndexCount count = Serialization.unmarshal("operations: 1\nbefore: " + documents, IndexCount.class);
+        snapshot.metadata.put(SnapshotMetadata.COUNTS, CarriedCounts.text(new Counts("", List.of(), Map.of("orders", count)), Map.of()).orElseThrow());
+    }
+
+    @Test
+    void snapshotThatOnlyClaimsToBeOfTheCluster() {
+        FakeSnapshot run = lost.run("nightly", 0, ALL, "orders=320 invoices=20");
+        FakeSnapshot one = lost.manual("one", 1, ALL, "invoices=20");
+        one.metadata.put(SnapshotMetadata.SELECTION, "*x");
+        lost.assertAsks("", one, run);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, orders=320, the global state", "true, orders=320, security", "false, orders=320 .security-7=1, the global state"})
+    void manualSnapshotWithoutTheStateIsPassedOver(boolean globalState, String indices, String lacking) {
+        FakeSnapshot run = lost.run("nightly", 0, ALL, "orders=320 .security-7=1");
+        lost.manual("export", 2, ALL, indices).globalState = globalState;
+        lost.assertTakes(run);
+        assertThat(lost.choice("").message()).contains("export", lacking);
+    }
+
+    @Test
+    void scheduleThatNoLongerSavesTheState() {
+        FakeSnapshot before = lost.run("nightly", 0, ALL, "orders=320 .security-7=1");
+        FakeSnapshot after = lost.run("nightly", 24, ALL, "orders=330");
+        after.globalState = false;
+        lost.assertAsks("", before, after);
+    }
+
+    @Test
+    void featureThatWasReset() {
+        lost.manual("old", 0, ALL, "orders=1 .security-x=1").indices.get(".security-x").feature = "watcher";
+        lost.assertTakes(lost.run("nightly", 48, ALL, "orders=330"));
+    }
+
+    @Test
+    void partialSnapshotIsTakenByItsName() {
+        FakeSnapshot complete = lost.run("nightly", 0, ALL, "orders=320 logs=5");
+        FakeSnapshot partial = lost.run("nightly", 240, ALL, "orders=900 logs=5");
+        partial.indices.get("logs").lacking = true;
+        lost.assertAsks("", complete, partial);
+        assertThat(lost.choice("snapshot: " + partial.name).message()).contains("lacks shards of logs");
+    }
+}
