@@ -5,6 +5,7 @@ import dev.shardwright.cluster.observation.VolumeHostWatch;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.pods.HostFit;
 import dev.shardwright.kubernetes.pods.SelectorMatch;
+import dev.shardwright.kubernetes.reconcile.SharedRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
@@ -15,15 +16,31 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Finds a running node whose changed pod no host could take. Without the permission to read hosts, it finds none. */
-public record PlaceCheck(KubernetesApi api, Observation seen) {
+/**
+ * Finds a running node whose changed pod no host could take. Without the permission to read hosts, it finds none. It lists
+ * the hosts, and the pods of each, at most once, so it must not outlast a reconcile.
+ */
+public final class PlaceCheck {
     private static final String CORRECT =
             "Correct nodePools[].resources, or nodeSelector, affinity or tolerations in the podTemplate";
     private static final String MOVE =
             ". To move to other hosts, give the pool a new name in the same edit: its nodes get new volumes, and the data is moved to them";
+
+    private final KubernetesApi api;
+    private final Observation seen;
+    private final SharedRequest<List<Node>> hosts;
+    private final Map<String, List<Pod>> podsByHost = new HashMap<>();
+
+    public PlaceCheck(KubernetesApi api, Observation seen) {
+        this.api = api;
+        this.seen = seen;
+        this.hosts = new SharedRequest<>(() -> api.list(Node.class, null));
+    }
 
     /**
      * A node without a place.
@@ -50,7 +67,8 @@ public record PlaceCheck(KubernetesApi api, Observation seen) {
 
     private Optional<Lack> lack(PodSpec wanted, Pod cached) {
         Optional<Node> host = read(new Node(), cached.getSpec().getNodeName());
-        Optional<HostFit> fit = host.flatMap(any -> api.read(cached)).map(pod -> new HostFit(wanted, pod, api::podsOn));
+        Optional<HostFit> fit = host.flatMap(any -> api.read(cached))
+                .map(pod -> new HostFit(wanted, pod, name -> podsByHost.computeIfAbsent(name, api::podsOn)));
         Optional<String> obstacle = fit.flatMap(rule -> rule.obstacle(host.orElseThrow()));
         if (obstacle.isEmpty()) {
             return Optional.empty();
@@ -67,7 +85,7 @@ public record PlaceCheck(KubernetesApi api, Observation seen) {
             return Optional.of(
                     new Lack(cause + ", and its volume is bound to that host. " + CORRECT + MOVE, reach, true));
         }
-        boolean hasOther = api.list(Node.class, null).stream()
+        boolean hasOther = hosts.result().stream()
                 .filter(other -> reach.map(selector -> SelectorMatch.match(selector, other))
                         .orElse(true))
                 .anyMatch(other -> fit.orElseThrow().obstacle(other).isEmpty());

@@ -110,10 +110,10 @@ final class TrialRunner {
     private void start(Map<NodePool, Step.Start> starts, Trials trials) {
         List<Replacement> replacements = new ArrayList<>();
         trials.all().forEach(trial -> replacements.addAll(replacements(trial.pool())));
+        PlaceCheck places = new PlaceCheck(api, seen);
         Map<NodePool, Optional<PlaceCheck.Lack>> admitted = new LinkedHashMap<>();
         starts.forEach((pool, start) -> {
-            Optional<PlaceCheck.Lack> lack =
-                    new PlaceCheck(api, seen).find(nodePod(pool).getSpec(), staying(pool));
+            Optional<PlaceCheck.Lack> lack = places.find(nodePod(pool).getSpec(), staying(pool));
             Optional<String> refusal = new Admission(api)
                     .refusal(nodePod(pool), runningPod(pool), replacements)
                     .or(() -> missingClaim(pool))

@@ -2,16 +2,21 @@ package dev.shardwright.kubernetes.apply;
 
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The Kubernetes API, through the client. */
 public final class ClientKubernetesApi implements KubernetesApi {
+    private static final long PAGE = 500;
+
     private final KubernetesClient client;
     private final PodSpecValidation pods;
 
@@ -70,11 +75,18 @@ public final class ClientKubernetesApi implements KubernetesApi {
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
-        return (namespace == null
-                        ? client.resources(kind)
-                        : client.resources(kind).inNamespace(namespace))
-                .list()
-                .getItems();
+        var objects = namespace == null
+                ? client.resources(kind)
+                : client.resources(kind).inNamespace(namespace);
+        List<T> all = new ArrayList<>();
+        String next = null;
+        do {
+            KubernetesResourceList<T> page = objects.list(
+                    new ListOptionsBuilder().withLimit(PAGE).withContinue(next).build());
+            all.addAll(page.getItems());
+            next = page.getMetadata() == null ? null : page.getMetadata().getContinue();
+        } while (next != null && !next.isEmpty());
+        return all;
     }
 
     @Override

@@ -77,15 +77,14 @@ final class AdmissionCheck {
 
     /** The trial holds a change for which a running node has no host. */
     void checkPlaces(Map<String, PodSpec> pods, KubernetesApi kubernetes) {
+        PlaceCheck places = new PlaceCheck(kubernetes, forecast.seen());
         new TreeMap<>(pods).forEach((pool, wanted) -> {
             List<Pod> running = forecast.with(Intent.Restart)
                     .filter(node -> node.pool().equals(pool))
                     .flatMap(node -> node.view().pod().stream())
                     .toList();
             try {
-                new PlaceCheck(kubernetes, forecast.seen())
-                        .find(wanted, running)
-                        .ifPresent(lack -> findings.blocked.add(lack.message()));
+                places.find(wanted, running).ifPresent(lack -> findings.blocked.add(lack.message()));
             } catch (KubernetesClientException e) {
                 findings.unchecked.add("whether the changed pods have a host: " + Rejection.message(e));
             }

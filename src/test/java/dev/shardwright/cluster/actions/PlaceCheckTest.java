@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class PlaceCheckTest {
                 "spec: {nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: In, values: [%s]}]}]}}}"
                         .formatted(key, values),
                 PersistentVolume.class);
+        List<String> lists = new ArrayList<>();
         KubernetesApi api = new NoKubernetes() {
             @Override
             @SuppressWarnings("unchecked") // Each is of the class that was asked for.
@@ -63,11 +65,13 @@ class PlaceCheckTest {
 
             @Override
             public <T extends HasMetadata> List<T> list(Class<T> kind, String namespace) {
+                lists.add("hosts");
                 return hosts.stream().map(kind::cast).toList();
             }
 
             @Override
             public List<Pod> podsOn(String host) {
+                lists.add("pods on " + host);
                 return host.equals("a") ? List.of(running, pod("other", "2", "")) : List.of();
             }
         };
@@ -76,8 +80,10 @@ class PlaceCheckTest {
                 .changeClaim("es-data-0", claim -> claim.getSpec().setVolumeName("v"))
                 .observe();
 
-        assertThat(new PlaceCheck(api, seen).find(pod("new", cpu, placement).getSpec(), List.of(running)).stream())
+        assertThat(new PlaceCheck(api, seen)
+                        .find(pod("new", cpu, placement).getSpec(), List.of(running, running)).stream())
                 .hasSize(cause == null ? 0 : 1)
                 .allSatisfy(lack -> assertThat(lack.message()).contains(cause));
+        assertThat(lists).doesNotHaveDuplicates();
     }
 }
