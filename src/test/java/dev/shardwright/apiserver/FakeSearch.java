@@ -447,7 +447,7 @@ final class FakeSearch implements AutoCloseable {
                                 Optional.of(setting.getValue())
                                         .filter(v -> !v.isNull())
                                         .map(JsonNode::asText)));
-                yield Answer.of(cluster.putSettings(name, settings), done -> DONE);
+                yield Answer.of(cluster.putSettingsOfAll(names, settings), done -> DONE);
             }
             case "_close" ->
                 Answer.of(

@@ -1,6 +1,5 @@
 package dev.shardwright.elasticsearch;
 
-import static dev.shardwright.elasticsearch.DataCall.quick;
 import static dev.shardwright.elasticsearch.DataCall.slow;
 
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -73,7 +72,7 @@ final class IndexCalls {
                         api -> api.recoveries(List.of("a", ".ds-b ä", "a")),
                         "GET /a,.ds-b%20%C3%A4/_recovery ",
                         IndexAnswers.RECOVERIES_8_19),
-                quick(
+                slow(
                         "shard states",
                         api -> api.shardStates(List.of("two", "one", "two")),
                         "GET /_cluster/state/routing_table/two,one?master_timeout=3s&expand_wildcards=all"
@@ -146,6 +145,12 @@ final class IndexCalls {
                                         Optional.of("1"))),
                         "PUT /a%20b/_settings" + ONE
                                 + " {\"index.refresh_interval\":null,\"index.number_of_replicas\":\"1\"}",
+                        SnapshotAnswers.ACKNOWLEDGED),
+                slow(
+                        "put settings of all",
+                        api -> api.putSettingsOfAll(
+                                List.of("a", "b"), Map.of("index.refresh_interval", Optional.empty())),
+                        "PUT /a,b/_settings" + ONE + " {\"index.refresh_interval\":null}",
                         SnapshotAnswers.ACKNOWLEDGED),
                 slow(
                         "allow writes",

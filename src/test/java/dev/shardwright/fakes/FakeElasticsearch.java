@@ -694,6 +694,17 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
+    public Reply<Outcome<Done>> putSettingsOfAll(List<String> names, Map<String, Optional<String>> settings) {
+        Optional<String> missing =
+                names.stream().filter(name -> !indices.containsKey(name)).findFirst();
+        Reply<Outcome<Done>> reply = missing.isPresent() ? noIndex(missing.get()) : accepted(new Done());
+        for (String name : names) {
+            reply = Outcome.then(reply, done -> putSettings(name, settings));
+        }
+        return reply;
+    }
+
+    @Override
     public Reply<Outcome<Done>> close(String name) {
         return change("closes", name, index -> {
             index.open = false;

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -187,22 +188,21 @@ public interface HttpIndices extends IndexApi {
                         "/" + ExactNameClient.encoded(part) + "/_recovery",
                         IndexJson.Recoveries.class,
                         IndexJson.Recoveries::list)
-                .as(Kind.SLOW));
+                .as(Kind.TABLE));
     }
 
     /** Some versions leave empty parts of the routing table out when a filter reaches into it. */
     @Override
     default Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices) {
-        return client().askInParts(
-                        indices,
-                        part -> Request.get(
-                                "/_cluster/state/routing_table/" + ExactNameClient.encoded(part)
-                                        + "?master_timeout=3s&expand_wildcards=all&ignore_unavailable=false"
-                                        + "&filter_path=routing_table",
-                                IndexJson.Routing.class,
-                                routing -> part.stream()
-                                        .map(routing.routingTable()::shardsOf)
-                                        .toList()));
+        return client().askInParts(indices, part -> Request.get(
+                        "/_cluster/state/routing_table/" + ExactNameClient.encoded(part)
+                                + "?master_timeout=3s&expand_wildcards=all&ignore_unavailable=false"
+                                + "&filter_path=routing_table",
+                        IndexJson.Routing.class,
+                        routing -> part.stream()
+                                .map(routing.routingTable()::shardsOf)
+                                .toList())
+                .as(Kind.TABLE));
     }
 
     @Override
@@ -219,13 +219,20 @@ public interface HttpIndices extends IndexApi {
 
     @Override
     default Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings) {
+        return putSettingsOfAll(List.of(index), settings);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> putSettingsOfAll(List<String> indices, Map<String, Optional<String>> settings) {
         Map<String, JsonData> values = new TreeMap<>();
         settings.forEach(
                 (key, value) -> values.put(key, JsonData.of(value.isPresent() ? value.get() : JsonValue.NULL)));
-        Request<Done> request = Request.confirmed(ONE, es -> es.indices()
-                .putSettings(change -> change.index(index).settings(all -> all.otherSettings(values)))
-                .acknowledged());
-        return client().askRefusable(Kind.SLOW, request, index);
+        Function<List<String>, Request<List<Done>>> request = part -> Request.confirmed(ONE, es -> es.indices()
+                        .putSettings(change -> change.index(part).settings(all -> all.otherSettings(values)))
+                        .acknowledged())
+                .withResult(List.<Done>of())
+                .as(Kind.SLOW);
+        return Outcome.map(client().askInParts(indices, request), parts -> new Done());
     }
 
     @Override

@@ -82,6 +82,9 @@ public interface IndexApi {
      */
     Reply<Outcome<Done>> putSettings(String index, Map<String, Optional<String>> settings);
 
+    /** Changes the same settings of several indices. After a refusal, some of them can have been changed. */
+    Reply<Outcome<Done>> putSettingsOfAll(List<String> indices, Map<String, Optional<String>> settings);
+
     Reply<Outcome<Done>> close(String index);
 
     /** Opens an index, and does not wait for its shards. */

@@ -8,7 +8,9 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,9 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
     private static final List<String> BLOCKS =
             List.of("index.blocks.read_only", "index.blocks.read_only_allow_delete", "index.blocks.metadata");
     private static final String MISSING = "index_not_found_exception";
+
+    /** For each request, the master allocates all shards and publishes a cluster state. */
+    private static final int AT_ONCE = 100;
 
     /** The settings of an index with a block cannot be changed. */
     enum Scope {
@@ -51,24 +56,38 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
                 && wanted.values().stream().allMatch(w -> w.originals().isEmpty())) {
             return Optional.empty();
         }
-        Optional<ErrorResponse> refused = Optional.empty();
-        Predicate<String> changes = name -> wanted.containsKey(name) || opening.containsKey(name);
-        for (IndexDetails index : cluster.require(api -> IndexList.of(api, changes))) {
-            Optional<ErrorResponse> why = apply(cluster, index);
-            refused = refused.or(() -> why);
+        List<ErrorResponse> refusals = new ArrayList<>();
+        Map<Map<String, Optional<String>>, List<String>> alike = new LinkedHashMap<>();
+        Predicate<String> isNeeded = name -> wanted.containsKey(name) || opening.containsKey(name);
+        for (IndexDetails index : cluster.require(api -> IndexList.of(api, isNeeded))) {
+            Map<String, Optional<String>> changes = changes(index);
+            Identity closed = opening.get(index.name());
+            if (!changes.isEmpty()) {
+                alike.computeIfAbsent(changes, same -> new ArrayList<>()).add(index.name());
+            } else if (closed != null && closed.isOf(index) && !index.open()) {
+                refusal(cluster.ask(api -> api.open(index.name()))).ifPresent(refusals::add);
+            }
         }
-        return refused;
+        alike.forEach((changes, names) -> {
+            for (int first = 0; first < names.size(); first += AT_ONCE) {
+                put(cluster, names.subList(first, Math.min(first + AT_ONCE, names.size())), changes, refusals);
+            }
+        });
+        return refusals.stream().findFirst();
     }
 
-    private Optional<ErrorResponse> apply(TargetCluster cluster, IndexDetails index) {
-        Map<String, Optional<String>> changes = changes(index);
-        if (!changes.isEmpty()) {
-            return refusal(cluster.ask(api -> api.putSettings(index.name(), changes)));
+    /** One index can be the cause of a refusal for all, so each then gets its own request. */
+    private static void put(
+            TargetCluster cluster,
+            List<String> names,
+            Map<String, Optional<String>> changes,
+            List<ErrorResponse> refusals) {
+        if (names.size() == 1
+                || cluster.ask(api -> api.putSettingsOfAll(names, changes)) instanceof Outcome.Refused<Done>) {
+            for (String name : names) {
+                refusal(cluster.ask(api -> api.putSettings(name, changes))).ifPresent(refusals::add);
+            }
         }
-        Identity closed = opening.get(index.name());
-        return closed != null && closed.isOf(index) && !index.open()
-                ? refusal(cluster.ask(api -> api.open(index.name())))
-                : Optional.empty();
     }
 
     private Map<String, Optional<String>> changes(IndexDetails index) {

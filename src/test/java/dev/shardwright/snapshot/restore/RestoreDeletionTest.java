@@ -55,9 +55,9 @@ class RestoreDeletionTest {
     @EnumSource(FailureKind.class)
     void withoutAnAnswerTheDeletionWaitsAndReportsWhy(FailureKind problem) {
         world.operator.problems = List.of(problem);
-        world.operator.faults = 1;
+        world.cluster.isUnreachable = true;
         assertStays("no answer");
-        world.operator.faults = 0;
+        world.cluster.isUnreachable = false;
         world.stopAfter(0);
         assertThat(world.delete()).isTrue();
         assertThat(replicas()).containsOnly("1");
