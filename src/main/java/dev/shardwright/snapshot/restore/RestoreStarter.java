@@ -107,10 +107,20 @@ record RestoreStarter(
             if (system.isPresent()) {
                 return continueWith(without(system.get()));
             }
-            requireStarted(outcome);
+            if (outcome instanceof Outcome.Refused<Done> && !hasEarlierRequestStarted()) {
+                requireStarted(outcome);
+            }
             seen = detect();
         }
         return result(seen);
+    }
+
+    /**
+     * Elasticsearch first reads a file for each index, and goes on after a time-out. So an earlier request can start the
+     * restore during the next one. If this Restore has not waited for an answer, the indices are those of another client.
+     */
+    private boolean hasEarlierRequestStarted() {
+        return restore.getStatus().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
     }
 
     private static RestoreRecord result(Seen seen) {
