@@ -2,30 +2,32 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The size of a restore.
  *
  * @param bytes the size in the repository; empty if it is not known
  * @param shards the number of primary shards; empty if it is not known
+ * @param added if only some indices are restored, the known bytes of those that overwrite no index
  */
-record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
+record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards, Optional<Long> added) {
 
     /**
-     * Elasticsearch reports the size of the whole snapshot. If only indices of features are not restored, it is used
-     * too, because they are small. For some of its indices, only the number of shards can be known, from the counts.
+     * If only indices of features are not restored, the size of the whole snapshot is used, because they are small.
      */
     static CapacityCheck of(RestoreTargets chosen, SnapshotInfo snapshot, RestoreFacts facts, Optional<Counts> counts) {
         if (chosen.targets().size() == snapshot.indices().size()) {
             return new CapacityCheck(
-                    facts.bytes(), Optional.of(snapshot.shards().total()));
+                    facts.size().total(), Optional.of(snapshot.shards().total()), Optional.empty());
         }
         boolean allButFeatures = snapshot.indices().stream()
                 .allMatch(i -> chosen.targets().containsKey(i)
@@ -33,7 +35,16 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
                         || (!snapshot.featureStates().isEmpty()
                                 && counts.filter(c -> !c.indices().containsKey(i))
                                         .isPresent()));
-        return new CapacityCheck(allButFeatures ? facts.bytes() : Optional.empty(), shards(chosen, counts));
+        if (allButFeatures) {
+            return new CapacityCheck(facts.size().total(), shards(chosen, counts), Optional.empty());
+        }
+        Set<String> existing = facts.indexNames().collect(Collectors.toSet());
+        long added = chosen.targets().entrySet().stream()
+                .filter(index -> !existing.contains(index.getValue()))
+                .mapToLong(index -> facts.size().byIndex().getOrDefault(index.getKey(), 0L))
+                .sum();
+        return new CapacityCheck(
+                facts.size().of(chosen.targets().keySet()), shards(chosen, counts), Optional.of(added));
     }
 
     private static Optional<Integer> shards(RestoreTargets chosen, Optional<Counts> counts) {
@@ -48,19 +59,17 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
         return Optional.of(shards);
     }
 
-    /** Checks whether the cluster has enough disk space and allows enough shards. Unknown values are not checked. */
-    void check(Optional<ClusterCapacity> there, List<Obstacle> obstacles) {
+    /** Checks whether the cluster has enough disk space and allows enough shards. Notes what cannot be checked. */
+    void check(Optional<ClusterCapacity> there, List<Obstacle> obstacles, List<String> notes) {
         if (there.isEmpty()) {
+            notes.add("disk space was not checked, nor the limit on shards, because the cluster does not report them");
             return;
         }
         ClusterCapacity capacity = there.get();
-        bytes.filter(b -> b > capacity.bytesBelowLow())
-                .ifPresent(b -> obstacles.add(new Obstacle(
-                        SnapshotReason.DiskTooSmall,
-                        "the snapshot needs " + Quantities.text(b) + ", and the data nodes have "
-                                + Quantities.text(capacity.bytesBelowLow())
-                                + " left below the low disk watermark: enlarge the volumes, add nodes, or restore"
-                                + " fewer indices")));
+        checkDisks(capacity, obstacles, notes);
+        if (shards.isEmpty()) {
+            notes.add("the number of shards is not known, so the limit on shards was not checked");
+        }
         shards.filter(s -> s > capacity.shardsLeft())
                 .ifPresent(s -> obstacles.add(new Obstacle(
                         SnapshotReason.TooManyShards,
@@ -74,14 +83,24 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards) {
         }
     }
 
-    List<String> notes() {
-        List<String> notes = new ArrayList<>();
+    /** The last shard of a node can pass the watermark. So selected indices are refused only if they cannot fit at all. */
+    private void checkDisks(ClusterCapacity capacity, List<Obstacle> obstacles, List<String> notes) {
         if (bytes.isEmpty()) {
-            notes.add("the size of the indices is not known");
+            notes.add("the size of the indices is not known, so disk space was not checked");
+            return;
         }
-        if (shards.isEmpty()) {
-            notes.add("the number of shards is not known");
+        if (bytes.get() <= capacity.bytesBelowLow()) {
+            return;
         }
-        return notes;
+        String shortage = "the snapshot needs " + Quantities.text(bytes.get()) + ", and the data nodes have "
+                + Quantities.text(capacity.bytesBelowLow()) + " left below the low disk watermark";
+        long free = capacity.disks().stream().mapToLong(NodeDisk::available).sum();
+        if (added.isPresent() && added.get() <= free) {
+            notes.add(shortage);
+        } else {
+            obstacles.add(new Obstacle(
+                    SnapshotReason.DiskTooSmall,
+                    shortage + ": enlarge the volumes, add nodes, or restore fewer indices"));
+        }
     }
 }

@@ -129,11 +129,11 @@ final class PreflightCheck {
         facts.features().ifPresent(features -> new AllocationCheck(features, spec.ignoreIndexSettings())
                 .check(origins, obstacles));
         CapacityCheck weight = CapacityCheck.of(chosen, snapshot, facts, counts);
-        weight.check(facts.capacity(), obstacles);
+        weight.check(facts.capacity(), obstacles, notes);
         new Expectations(spec, counts).check(chosen, missing, obstacles);
-        notes.addAll(weight.notes());
-        if (facts.capacity().isEmpty()) {
-            notes.add("disk space was not checked, because the cluster does not report its disk usage");
+        if (facts.features().isEmpty()) {
+            notes.add("allocation filters, plugins, lifecycle policies and the license were not checked, because the"
+                    + " cluster does not report them");
         }
         notes.addAll(new PreflightNotes(spec, snapshot, chosen, missing, facts, counts).all());
         return result(chosen, missing, inTheWay, Optional.of(weight), notes);

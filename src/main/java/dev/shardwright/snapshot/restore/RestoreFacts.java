@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.FailureKind;
-import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
@@ -13,7 +12,6 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
  * The state of the repository and the cluster before a restore.
  *
  * @param snapshot the snapshot in the repository; empty if it does not exist
- * @param bytes the size of the whole snapshot; empty if it is not known
+ * @param size the size of the snapshot
  * @param server the cluster into which indices are restored
  * @param indices the indices of the cluster whose settings are known
  * @param unreadable its other indices
@@ -36,7 +34,7 @@ import java.util.stream.Stream;
  */
 record RestoreFacts(
         Optional<SnapshotInfo> snapshot,
-        Optional<Long> bytes,
+        StoredSize size,
         ServerIdentity server,
         List<IndexDetails> indices,
         List<IndexList.Unreadable> unreadable,
@@ -64,12 +62,12 @@ record RestoreFacts(
 
     static RestoreFacts of(TargetCluster cluster, SnapshotLocation place) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
-        Optional<Long> bytes = snapshot.flatMap(info -> cluster.ask(api -> Reply.answer(bytes(api, place))));
+        StoredSize size = snapshot.isPresent() ? StoredSize.read(cluster, place, snapshot.get()) : StoredSize.UNKNOWN;
         ServerIdentity server = cluster.ask(DataApi::identity);
         IndexList indices = cluster.require(DataApi::listIndices);
         return new RestoreFacts(
                 snapshot,
-                bytes,
+                size,
                 server,
                 indices.readable(),
                 indices.unreadable(),
@@ -77,18 +75,6 @@ record RestoreFacts(
                 cluster.ask(DataApi::aliases),
                 cluster.ask(api -> unlessHidden(api.capacity(), place)),
                 cluster.ask(api -> unlessHidden(api.features(), place)));
-    }
-
-    /**
-     * The server reads this for each shard. For a large snapshot this can take too long, and the size is then not
-     * known.
-     */
-    private static Optional<Long> bytes(DataApi api, SnapshotLocation place) {
-        return api.progress(place.repository(), place.snapshot()).asOptional().flatMap(outcome -> switch (outcome) {
-            case Outcome.Accepted<Optional<SnapshotProgress>>(var progress) ->
-                progress.map(p -> p.all().bytes());
-            case Outcome.Refused<Optional<SnapshotProgress>> refused -> Optional.empty();
-        });
     }
 
     /**

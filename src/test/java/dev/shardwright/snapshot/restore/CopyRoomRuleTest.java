@@ -39,7 +39,7 @@ class CopyRoomRuleTest {
                 sizes,
                 new RestoreFacts(
                         Optional.empty(),
-                        Optional.empty(),
+                        StoredSize.UNKNOWN,
                         null,
                         List.of(),
                         List.of(),

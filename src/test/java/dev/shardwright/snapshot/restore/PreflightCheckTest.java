@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
@@ -14,6 +15,7 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,7 @@ class PreflightCheckTest {
     private static RestoreFacts withCapacity(RestoreFacts facts, ClusterCapacity capacity) {
         return new RestoreFacts(
                 facts.snapshot(),
-                facts.bytes(),
+                facts.size(),
                 facts.server(),
                 facts.indices(),
                 facts.unreadable(),
@@ -59,7 +61,7 @@ class PreflightCheckTest {
     private static RestoreFacts with(RestoreFacts facts, List<DataStreamInfo> streams, List<AliasInfo> aliases) {
         return new RestoreFacts(
                 facts.snapshot(),
-                facts.bytes(),
+                facts.size(),
                 facts.server(),
                 facts.indices(),
                 facts.unreadable(),
@@ -73,7 +75,7 @@ class PreflightCheckTest {
             RestoreFacts facts, String version, ServerIdentity.Distribution distribution) {
         return new RestoreFacts(
                 facts.snapshot(),
-                facts.bytes(),
+                facts.size(),
                 new ServerIdentity("es", Optional.of("u"), version, distribution),
                 facts.indices(),
                 facts.unreadable(),
@@ -354,7 +356,7 @@ class PreflightCheckTest {
     }
 
     @Test
-    void aSubsetOfIndicesHasNoSizeAndCountsOnlyItsShards() {
+    void aSubsetOfIndicesWithoutSizesCountsOnlyItsShards() {
         PreflightCheck.Result result = check(FINE, "indices: [a]");
         assertThat(result.preflight().bytes()).isNull();
         assertThat(result.preflight().shards()).isEqualTo(1);
@@ -496,7 +498,7 @@ class PreflightCheckTest {
     private static RestoreFacts withoutFeatures(RestoreFacts facts) {
         return new RestoreFacts(
                 facts.snapshot(),
-                facts.bytes(),
+                facts.size(),
                 facts.server(),
                 facts.indices(),
                 facts.unreadable(),
@@ -516,7 +518,7 @@ class PreflightCheckTest {
         assertThat(result.obstacles()).isEmpty();
         assertThat(result.preflight().notes())
                 .anyMatch(n -> n.contains("These indices are older: a."))
-                .noneMatch(n -> n.contains("do not exist in this cluster") || n.contains("plugins"));
+                .noneMatch(n -> n.contains("do not exist in this cluster") || n.contains("has plugins"));
     }
 
     @Test
@@ -590,5 +592,17 @@ class PreflightCheckTest {
                         .notes())
                 .anyMatch(n ->
                         n.startsWith("these indices cannot be verified, because the Snapshot did not count them: b."));
+    }
+
+    @Test
+    void selectedIndicesThatOnlyPassTheWatermarkAreNoted() {
+        var low = new ClusterCapacity.Watermark.Free(100);
+        var capacity = new ClusterCapacity(List.of(new NodeDisk("n", 1000, 1000)), low, low, 100, 0, "all");
+        List<Obstacle> obstacles = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        new CapacityCheck(Optional.of(950L), Optional.of(1), Optional.of(950L))
+                .check(Optional.of(capacity), obstacles, notes);
+        assertThat(obstacles).isEmpty();
+        assertThat(notes).singleElement().asString().endsWith("left below the low disk watermark");
     }
 }

@@ -23,17 +23,14 @@ class RestoreDisturbanceTest {
     /** One request gets the given fate; all others are answered. */
     private static final class Disturbed extends RestoreWorld {
         private int requests;
-        /** Whether the disturbed request was a required request to Elasticsearch. */
+        /** Whether the disturbed request was a request to Elasticsearch. */
         private boolean silent;
 
         Disturbed(int disturbedRequest, RequestOutcome outcome) {
             super(new CheckedCluster(), "conflict: Overwrite", "verification: CountsAndSamples");
             operator.outcomes = receiver -> {
                 RequestOutcome actual = requests++ == disturbedRequest ? outcome : RequestOutcome.Answered;
-                // The size of the snapshot is optional.
-                silent |= receiver == Receiver.Elasticsearch
-                        && actual != RequestOutcome.Answered
-                        && !operator.request.equals("progress");
+                silent |= receiver == Receiver.Elasticsearch && actual != RequestOutcome.Answered;
                 return actual;
             };
             storeTwoIndices();

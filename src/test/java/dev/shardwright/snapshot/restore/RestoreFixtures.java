@@ -103,7 +103,7 @@ final class RestoreFixtures {
     static RestoreFacts facts(SnapshotInfo snapshot, List<IndexDetails> indices) {
         return new RestoreFacts(
                 Optional.ofNullable(snapshot),
-                Optional.of(1L << 20),
+                new StoredSize(Optional.of(1L << 20), Map.of()),
                 new ServerIdentity("es", Optional.of("u"), "8.19.21", ServerIdentity.Distribution.ELASTICSEARCH),
                 indices,
                 List.of(),
