@@ -96,9 +96,12 @@ public final class ClusterLink implements AutoCloseable {
     /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. Only one cluster can run there. */
     public Optional<String> home(HasMetadata resource, HasCluster cluster) {
         return Optional.ofNullable(cluster.clusterRef())
-                .flatMap(ref -> kubernetes.read().map(uid -> Digest.of(
-                                List.of(uid, resource.getMetadata().getNamespace(), ref.name()))
-                        .substring(0, 20)));
+                .flatMap(ref -> kubernetes.read().map(uid -> home(uid, resource.getMetadata().getNamespace(), ref.name())));
+    }
+
+    /** Snapshots store this digest, so it must stay the same in every release. */
+    public static String home(String kubernetesUid, String namespace, String name) {
+        return Digest.of(List.of(kubernetesUid, namespace, name)).substring(0, 20);
     }
 
     /** What the operator knows about the nodes of the cluster; empty for an external one. */

@@ -1,0 +1,110 @@
+package dev.shardwright.snapshot.verification;
+
+import static dev.shardwright.snapshot.StoredSamples.assertWritten;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.connection.ClusterLink;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.StoredSamples;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What releases have written into the metadata of snapshots, and into the ConfigMaps of counts. */
+class StoredSnapshotFormatsTest {
+    private static final String BACKING = ".ds-logs-2026.05.01-000001";
+
+    @Test
+    void keysOfTheMetadata() {
+        assertWritten("metadata.keys", String.join(" ", SnapshotMetadata.UID, SnapshotMetadata.CLUSTER, SnapshotMetadata.COUNTED,
+            SnapshotMetadata.MEMBERS, SnapshotMetadata.SELECTION, SnapshotMetadata.HOME, SnapshotMetadata.COUNTS));
+    }
+
+    @Test
+    void countsOfSingleIndices() {
+        List<String> names = List.of(BACKING, "bücher", "orders");
+
+        assertWritten("metadata.counts", CarriedCounts.text(counts(names), Map.of()).orElseThrow());
+        assertThat(CarriedCounts.in(snapshot(names, "counts", "metadata.counts")))
+            .isEqualTo(names.stream().map(name -> new CarriedCounts.Group(List.of(name), 500, 700)).toList());
+    }
+
+    @Test
+    void countsThatNeighboursShare() {
+        List<String> names = IntStream.range(100, 200).mapToObj(i -> "logs-" + i).toList();
+
+        assertWritten("metadata.counts.shared", CarriedCounts.text(counts(names), Map.of()).orElseThrow());
+        assertThat(CarriedCounts.in(snapshot(names, "counts", "metadata.counts.shared")))
+            .hasSize(50).startsWith(new CarriedCounts.Group(List.of("logs-100", "logs-101"), 1000, 1400));
+    }
+
+    @Test
+    void membersOfDataStreams() {
+        List<String> names = List.of(BACKING, ".ds-logs-2026.05.01-000002", "added");
+
+        assertWritten("metadata.members", MemberNames.exceptions(Map.of("logs", List.of(BACKING, "added")), names).orElseThrow());
+        assertThat(MemberNames.recordedIn(snapshot(names, "members", "metadata.members")))
+            .contains(Map.of(BACKING, "logs", "added", "logs"));
+    }
+
+    @Test
+    void selections() {
+        assertWritten("metadata.selection.default", SnapshotMetadata.selection(List.of()));
+        assertWritten("metadata.selection.hidden", SnapshotMetadata.selection(List.of("*", ".*")));
+        assertWritten("metadata.selection.except", SnapshotMetadata.selection(List.of("*", "-cache-*")));
+        assertWritten("metadata.selection.some", SnapshotMetadata.selection(List.of("orders")));
+        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.default"))).isTrue();
+        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.some"))).isFalse();
+    }
+
+    @Test
+    void exclusions() {
+        assertThat(SnapshotMetadata.hasOnlyExclusions(snapshot(List.of(), "excludes", "metadata.excludes"))).isTrue();
+    }
+
+    @Test
+    void home() {
+        assertWritten("metadata.home", ClusterLink.home("uid-of-kubernetes", "shop", "es"));
+    }
+
+    @Test
+    void scheduleInTheName() {
+        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home"))).contains("nightly");
+    }
+
+    @Test
+    void configMap() {
+        Counts counts = StoredSamples.read("counts.file", Counts.class);
+        ConfigMap stored = new ConfigMapBuilder().addToData("counts.json", StoredSamples.text("counts.file")).build();
+
+        assertThat(CountsFile.read(stored)).contains(counts);
+        assertThat(CountsFile.of(new ObjectMeta(), counts).getData()).isEqualTo(stored.getData());
+    }
+
+    @Test
+    void compressedConfigMap() {
+        ConfigMap stored = new ConfigMapBuilder().addToBinaryData("counts.json.gz", StoredSamples.text("counts.file.compressed")).build();
+
+        assertThat(CountsFile.read(stored)).contains(new Counts("s", Collections.nCopies(80_000, "a"), Map.of()));
+    }
+
+    private static Counts counts(List<String> names) {
+        Map<String, IndexCount> indices = new TreeMap<>();
+        names.forEach(name -> indices.put(name, IndexCount.before(1, new DocumentCount("u", 500, 700))));
+        return new Counts("s", names, indices);
+    }
+
+    private static SnapshotInfo snapshot(List<String> indices, String key, String sample) {
+        return new SnapshotInfo("nightly-20260501-020000-0f3a9c1e", "u", SnapshotInfo.State.SUCCESS, "", indices, List.of("logs"), List.of(), List.of(),
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), new SnapshotInfo.Shards(1, 1, 0), List.of(),
+            Map.of("shardwright.dev/" + key, StoredSamples.text(sample)));
+    }
+}
