@@ -95,8 +95,9 @@ public final class ClusterLink implements AutoCloseable {
 
     /** Identifies the Kubernetes, the namespace and the name of an ElasticCluster. Only one cluster can run there. */
     public Optional<String> home(HasMetadata resource, HasCluster cluster) {
-        return Optional.ofNullable(cluster.clusterRef())
-                .flatMap(ref -> kubernetes.read().map(uid -> home(uid, resource.getMetadata().getNamespace(), ref.name())));
+        return Optional.ofNullable(cluster.clusterRef()).flatMap(ref -> kubernetes
+                .read()
+                .map(uid -> home(uid, resource.getMetadata().getNamespace(), ref.name())));
     }
 
     /** Snapshots store this digest, so it must stay the same in every release. */

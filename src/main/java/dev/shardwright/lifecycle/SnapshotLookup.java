@@ -56,7 +56,7 @@ sealed interface SnapshotLookup {
         }
         return counts.<SnapshotLookup>map(
                         known -> new Found(newest.get(), Registration.name(repository.orElseThrow()), known))
-                .orElseGet(() -> new Missing(
-                        "the document counts of Snapshot " + name + " are missing: wait for the next snapshot"));
+                .orElseGet(() -> new Missing("the document counts of Snapshot " + name
+                        + " are missing or cannot be read: wait for the next snapshot"));
     }
 }

@@ -16,7 +16,7 @@ public final class DoubtRule {
     /** The beginning of the selection of a snapshot of the whole cluster. */
     public static final String OF_CLUSTER = "*";
 
-    private static final int MOST_INDICES = 500;
+    public static final int MOST_INDICES = 500;
     private static final int LONGEST_CAUSE = 400;
 
     /** A snapshot of the whole cluster leaves these out: names with a dot, except those in data streams of users. */
@@ -58,7 +58,7 @@ public final class DoubtRule {
     public record Reading(Instant startedAt, Source source, Set<String> indices, boolean isWhole) {}
 
     public static Doubt after(Optional<Doubt> before, Damage damage, Storage storage) {
-        Optional<Doubt> open = before.filter(Doubt::awaitsReading);
+        Optional<Doubt> open = before.filter(Doubt::hasUnreadData);
         Set<String> indices = new TreeSet<>(damage.indices());
         open.ifPresent(doubt -> indices.addAll(doubt.indices()));
         Instant start = damage.source().start();

@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import java.time.Instant;
@@ -94,6 +95,9 @@ public record TrustRule(Level level, String why) {
                 + ": " + doubt.cause();
         String snapshots = "the snapshots of SnapshotRepository "
                 + repository.getMetadata().getName();
+        if (doubt.unreadableMark() != null && !doubt.hasUnreadData()) {
+            return snapshots + " are in doubt, because " + doubt.unreadableMark();
+        }
         if (!doubt.awaitsReading()) {
             return snapshots + " before " + doubt.readSnapshot() + " are in doubt, because " + evidence;
         }
@@ -101,7 +105,7 @@ public record TrustRule(Level level, String why) {
                 + ". New snapshots use the same files, and do not repair this."
                 + " To fix: remove the cause, such as an expiry rule of the bucket. Then create a SnapshotRepository with a"
                 + " new path, and use it in the schedule and then in restoreFrom. Or put the files back, and let a drill read all indices"
-                + (doubt.allIndices() ? "" : ", also " + ShortList.of(doubt.indices(), 5))
+                + (doubt.allIndices() ? "" : ", also " + ShortText.of(ShortList.of(doubt.indices(), 5), 1400))
                 + " (docs/damaged-backups.md)";
     }
 }

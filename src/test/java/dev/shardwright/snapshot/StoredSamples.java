@@ -19,7 +19,8 @@ public final class StoredSamples {
     public static String text(String key) {
         Properties samples = new Properties();
         for (String release : RELEASES.reversed()) {
-            try (InputStream in = StoredSamples.class.getResourceAsStream("/compatibility/" + release + "/stored.properties")) {
+            try (InputStream in =
+                    StoredSamples.class.getResourceAsStream("/compatibility/" + release + "/stored.properties")) {
                 samples.load(in);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -34,7 +35,7 @@ public final class StoredSamples {
 
     /** Reads a sample, and checks that no part of it is lost. */
     public static <T> T read(String key, Class<T> type) {
-        T value = PackedJson.unpack(text(key), type).orElseThrow();
+        T value = PackedJson.unpack(text(key), type).known().orElseThrow();
         assertWritten(key, PackedJson.pack(value));
         return value;
     }

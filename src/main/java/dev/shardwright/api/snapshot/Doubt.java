@@ -47,7 +47,11 @@ public record Doubt(
         String location,
 
         @JsonPropertyDescription("UUID in the storage location, if it is known.")
-        String uuid) {
+        String uuid,
+
+        @JsonPropertyDescription(
+                "Which copy of a doubt in the cluster cannot be read, and what to do. All snapshots are in doubt while it exists.")
+        String unreadableMark) {
 
     public Doubt {
         indices = Copies.of(indices);
@@ -58,9 +62,20 @@ public record Doubt(
         return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::doubt);
     }
 
-    /** Whether data that could not be read was not read since. All snapshots are in doubt then, also new ones. */
+    /** Whether all snapshots are in doubt, also new ones. */
     public boolean awaitsReading() {
+        return hasUnreadData() || unreadableMark != null;
+    }
+
+    /** Whether data that could not be read was not read since. */
+    public boolean hasUnreadData() {
         return allIndices || !indices.isEmpty();
+    }
+
+    /** This doubt without unreadableMark, which each check finds anew; empty if it has nothing else. */
+    public Optional<Doubt> evidence() {
+        Doubt rest = toBuilder().unreadableMark(null).build();
+        return rest.equals(DoubtBuilder.builder().build()) ? Optional.empty() : Optional.of(rest);
     }
 
     public DoubtBuilder toBuilder() {

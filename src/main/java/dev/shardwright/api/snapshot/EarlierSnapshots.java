@@ -33,10 +33,18 @@ public record EarlierSnapshots(
                         + " absent, that is not known, and schedules take no snapshots into their retention.")
         List<RunRange> notRestored) {
 
+    private static final int LONGEST_UUID = 40;
+
     public EarlierSnapshots {
+        writer = writer == null ? null : uuid(writer);
         restored = Boolean.TRUE.equals(restored);
         succeeded = Boolean.TRUE.equals(succeeded);
         notRestored = notRestored == null ? null : Copies.of(notRestored);
+    }
+
+    /** Whoever can take a snapshot chooses its metadata, so only the characters and the length of a UUID are kept. */
+    public static String uuid(String text) {
+        return text.substring(0, Math.min(text.length(), LONGEST_UUID)).replaceAll("[^\\w-]", "?");
     }
 
     public static Optional<EarlierSnapshots> in(SnapshotRepository repository) {

@@ -654,6 +654,23 @@ public enum SnapshotReason implements Reason {
             row(Migration, "Unknown", "a Snapshot of the Migration is in progress", "see the Snapshot in the message")),
     RestoreRuns(
             Never, Migration, "Unknown", "a Restore of the Migration is in progress", "see the Restore in the message"),
+    MarkUnreadable(
+            AtOnce,
+            row(
+                    Restore,
+                    "Unknown",
+                    "a mark in the cluster is damaged or too large. Nothing was restored yet",
+                    "check the data, then delete the component template in the message"),
+            row(
+                    Restore,
+                    "False",
+                    "its mark was damaged, so it is not known whether the global state was restored",
+                    "check the templates and settings. To restore, create a Restore with another name"),
+            row(
+                    Migration,
+                    "Unknown",
+                    "its mark is damaged, so it is not known whether it has switched before",
+                    "if the application still uses the source, delete the component template in the message")),
     RecordMissing(
             AtOnce,
             Restore,

@@ -67,8 +67,9 @@ record CopyCheck(Migration migration, MigrationReferences references, MigrationC
     void requireFreeNames(Counts counts) {
         Counts earlier = round().earlierSnapshot()
                 .flatMap(references::counts)
-                .orElseThrow(() -> countsMissing("the counts of the previous snapshot are missing, so it is not known"
-                        + " which indices of the target may be overwritten"));
+                .orElseThrow(() -> countsMissing(
+                        "the counts of the previous snapshot are missing or cannot be read, so it is not known"
+                                + " which indices of the target may be overwritten"));
         MigrationSpec spec = migration.getSpec();
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Optional<String> taken = clusters.findOnTarget(
@@ -88,7 +89,8 @@ record CopyCheck(Migration migration, MigrationReferences references, MigrationC
                 .flatMap(references::counts)
                 .flatMap(CopyCheck::operations)
                 .orElseThrow(() -> countsMissing(
-                        "the counts of the last snapshot are missing, so it is not known whether it is complete"));
+                        "the counts of the last snapshot are missing or cannot be read, so it is not known"
+                                + " whether it is complete"));
         return clusters.findChange(migration.getSpec().indices(), counted);
     }
 

@@ -6,14 +6,19 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.workflow.WaitingException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The mark of a Migration in one of its clusters. The source has one before its writes are blocked. The target has one after
@@ -33,6 +38,8 @@ record MigrationMark(
         List<String> blocked,
         Long documents,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PendingPolicy> policies) {
+    private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Zl}\\p{Zp}]{0,255}");
+
     enum State {
         /** The application uses the source, which accepts writes. */
         Open,
@@ -60,12 +67,32 @@ record MigrationMark(
                 state == State.Open ? List.of() : status.pendingPolicies());
     }
 
-    /** With a mark that cannot be read, the application may use the target. */
+    /** @throws WaitingException if the mark is unreadable: the application may use either cluster then */
     static Optional<MigrationMark> read(Migration migration, TargetCluster cluster) {
-        return Optional.ofNullable(new Marks(cluster).all().get(name(migration)))
-                .map(text -> PackedJson.unpack(text, MigrationMark.class)
-                        .orElse(new MigrationMark(
-                                State.Switching, "an unknown time", null, List.of(), null, List.of())));
+        Mark<MigrationMark> mark = Mark.named(new Marks(cluster).all(), name(migration), MigrationMark.class)
+                .require(MigrationMark::hasValidTexts);
+        if (mark.isUnreadable()) {
+            throw new WaitingException(
+                    SnapshotReason.MarkUnreadable,
+                    mark.problem()
+                            + ", so it is not known whether a Migration of this name has switched before. If the application"
+                            + " uses the target, do not migrate again. If it still uses the source, check that the source accepts"
+                            + " writes, and run on both clusters: " + Mark.deletion(mark.name()));
+        }
+        return mark.content().known();
+    }
+
+    /** These texts go into the status and into messages. */
+    private boolean hasValidTexts() {
+        return Timestamps.parse(at).isPresent()
+                && (blockedAt == null || Timestamps.parse(blockedAt).isPresent())
+                && areNames(blocked.stream())
+                && areNames(policies.stream().map(PendingPolicy::name))
+                && areNames(policies.stream().flatMap(policy -> policy.indices().stream()));
+    }
+
+    private static boolean areNames(Stream<String> texts) {
+        return texts.allMatch(text -> text != null && NAME.matcher(text).matches());
     }
 
     void write(Migration migration, TargetCluster cluster) {

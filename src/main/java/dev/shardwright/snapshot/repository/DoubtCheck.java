@@ -21,7 +21,7 @@ record DoubtCheck(
     /** The file of a listed snapshot is missing. Deleting that snapshot would hide that files disappear. */
     void unreadable(String snapshot, String cause) {
         Optional<Doubt> before = Doubt.in(run.resource());
-        if (before.filter(Doubt::awaitsReading).isEmpty()) {
+        if (before.filter(Doubt::hasUnreadData).isEmpty()) {
             DoubtRule.Damage damage = new DoubtRule.Damage(
                     Names.withKind(run.resource()),
                     run.now(),
@@ -43,13 +43,15 @@ record DoubtCheck(
         SnapshotRepository repository = run.resource();
         Predicate<Doubt> isAboutStorage = doubt -> storage.isSubjectOf(doubt, read.isEmpty());
 
-        return Doubt.in(repository)
+        DoubtMarks.Found copies = read.isEmpty() ? DoubtMarks.Found.NONE : new DoubtMarks(cluster).find(isAboutStorage);
+        Optional<Doubt> known = Doubt.in(repository)
+                .flatMap(Doubt::evidence)
                 .filter(isAboutStorage)
-                .or(() -> read.isEmpty() ? Optional.empty() : new DoubtMarks(cluster).find(isAboutStorage))
-                .map(doubt -> doubt.toBuilder()
-                        .uuid(storage.uuid().orElse(doubt.uuid()))
-                        .allIndices(doubt.allIndices() && !isRefuted(doubt, read))
-                        .build());
+                .or(copies::newest);
+        return copies.withUnreadable(known.map(doubt -> doubt.toBuilder()
+                .uuid(storage.uuid().orElse(doubt.uuid()))
+                .allIndices(doubt.allIndices() && !isRefuted(doubt, read))
+                .build()));
     }
 
     /** Only a check has missed a file, and that file is back, for example with its volume. */

@@ -33,7 +33,7 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
     public void add(Supplier<Optional<DoubtRule.Reading>> reading) {
         for (SnapshotRepository repository : affected()) {
             Doubt.in(repository)
-                    .filter(Doubt::awaitsReading)
+                    .filter(Doubt::hasUnreadData)
                     .flatMap(doubt -> reading.get().map(read -> DoubtRule.after(doubt, read)))
                     .ifPresent(doubt -> write(repository, status -> status.doubt(doubt)));
         }

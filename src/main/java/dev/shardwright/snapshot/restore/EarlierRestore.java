@@ -1,22 +1,34 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
+import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads what the cluster shows about earlier runs of a Restore. */
 final class EarlierRestore {
+    /** An object in etcd can have 1.5 MiB. */
+    private static final int MOST_PACKED = 1_400_000;
+
+    private static final int MOST_UNPACKED = 4_000_000;
+
     private EarlierRestore() {}
 
     /** @param record what the Restore would do now */
@@ -29,12 +41,48 @@ final class EarlierRestore {
                 && facts.indices().stream().noneMatch(index -> targets.contains(index.name()))
                 && facts.unreadable().stream().noneMatch(index -> targets.contains(index.name()));
         boolean isMarked = RestoreMark.isNeeded(restore);
-        return new RepeatRule(
+        Map<String, String> marks = isMarked ? new Marks(cluster).all() : Map.of();
+        if (restore.purpose() == RestorePurpose.RECOVERY) {
+            requireReadableAttempts(restore, marks);
+        }
+        RepeatRule rule = new RepeatRule(
                 restore,
-                record.place().snapshot(),
-                isMarked ? new Marks(cluster).all() : Map.of(),
+                record.place(),
+                marks,
                 isHarmless,
                 isMarked ? restoredBefore(cluster, record) : Optional.empty());
+        if (spec.includeGlobalState() && rule.refusal().isEmpty()) {
+            requireRoom(marks);
+        }
+        return rule;
+    }
+
+    /** An earlier attempt may have succeeded, or may have left indices and settings behind. */
+    private static void requireReadableAttempts(Restore restore, Map<String, String> marks) {
+        String prefix = Restore.recoveryPrefix(restore.getSpec().clusterRef().name());
+        Optional<Mark<RestoreMark>> unreadable =
+                RestoreMark.each(marks, prefix).filter(Mark::isUnreadable).findFirst();
+        if (unreadable.isPresent()) {
+            throw new WaitingException(
+                    SnapshotReason.MarkUnreadable,
+                    unreadable.get().problem()
+                            + ", so it is not known what an earlier recovery has restored. Check the data of the"
+                            + " cluster. To restore again: "
+                            + Mark.deletion(unreadable.get().name()));
+        }
+    }
+
+    /** A restore of the global state removes all marks, so the status keeps them meanwhile. */
+    private static void requireRoom(Map<String, String> marks) {
+        if (marks.values().stream().mapToLong(String::length).sum() > MOST_UNPACKED
+                || PackedJson.pack(marks).length() > MOST_PACKED) {
+            String largest = Collections.max(marks.keySet(), Comparator.comparingInt(name -> marks.get(name)
+                    .length()));
+            throw new WaitingException(
+                    SnapshotReason.MarkUnreadable,
+                    "the marks of the cluster are too large to be kept during a restore of the global state. If no Restore or"
+                            + " Migration needs the largest one any more: " + Mark.deletion(largest));
+        }
     }
 
     /** The server reports the source of a shard until the shard moves or its node restarts. */

@@ -56,7 +56,8 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         if (spec.compareWith() == null && counts.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.NothingToCompareWith,
-                    "the expected number of documents is not known: set spec.snapshotRef to a Snapshot that counted"
+                    "the expected number of documents is not known, because the counts are missing or cannot be read:"
+                            + " set spec.snapshotRef to a Snapshot that counted"
                             + " them, spec.compareWith to a cluster that has them, or spec.verification to None"));
             return;
         }

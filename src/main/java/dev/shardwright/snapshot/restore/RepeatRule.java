@@ -8,21 +8,24 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.steps.Mark;
+import dev.shardwright.snapshot.verification.Stored;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Decides whether a Restore without a status has run before. The same Restore overwrites once. It has no side effects.
  *
- * @param snapshot the name of the snapshot that it would restore now
+ * @param place the cluster, and the snapshot that it would restore now
  * @param marks the marks of the cluster
  * @param isHarmless whether it would only create indices, and none of them exists
  * @param restoredBefore an index that it would overwrite, and that was restored from this snapshot
  */
 record RepeatRule(
         Restore restore,
-        String snapshot,
+        RestoreRecord.SnapshotLocation place,
         Map<String, String> marks,
         boolean isHarmless,
         Optional<String> restoredBefore) {
@@ -72,9 +75,14 @@ record RepeatRule(
         if (isHarmless && !Origin.isCopy(restore)) {
             return Optional.empty();
         }
-        if (marks.containsKey(RestoreMark.name(restore))) {
+        Mark<RestoreMark> own = RestoreMark.of(restore, marks);
+        if (own.isUnreadable()) {
+            return Optional.of(new Refusal("a Restore of this name has started before, and " + own.problem()
+                    + ". It is not repeated: check the indices and their settings" + AGAIN));
+        }
+        if (own.content() instanceof Stored.Value<RestoreMark>(var mark)) {
             // A recovery that has not succeeded has served no client, and its indices are removed.
-            return Optional.of(marked(RestoreMark.read(marks.get(RestoreMark.name(restore)))))
+            return Optional.of(marked(mark))
                     .filter(why -> restore.purpose() != RestorePurpose.RECOVERY
                             || why.reason() == SnapshotReason.AlreadyRestored);
         }
@@ -85,25 +93,29 @@ record RepeatRule(
                             + AGAIN));
         }
         if (restoredBefore.isEmpty()
-                || marks.values().stream().map(RestoreMark::read).anyMatch(this::isOfSnapshot)) {
+                || RestoreMark.each(marks, "")
+                        .flatMap(other -> other.content().known().stream())
+                        .anyMatch(this::isOfSnapshot)) {
             return Optional.empty();
         }
         return Optional.of(
-                new Refusal("index " + restoredBefore.get() + " was already restored from snapshot " + snapshot
+                new Refusal("index " + restoredBefore.get() + " was already restored from snapshot " + place.snapshot()
                         + ", and the cluster does not show by which Restore. It may have been this one, so nothing was"
                         + " restored. To lose the changes since then, close the indices, then delete this Restore and create"
                         + " it again"));
     }
 
     private Refusal marked(RestoreMark mark) {
-        String ran =
-                "a Restore of this name has started to restore snapshot " + mark.snapshot() + " at " + mark.startedAt();
+        String ran = "a Restore of this name has started to restore snapshot " + Mark.line(mark.snapshot()) + " at "
+                + Timestamps.parse(mark.startedAt()).map(Timestamps::text).orElse("an unknown time");
         if (!Boolean.TRUE.equals(mark.succeeded())) {
             return new Refusal(
                     SnapshotReason.PutBack,
                     ran + (mark.succeeded() == null ? ", and was interrupted" : ", and has failed")
                             + ". It is not repeated, because the indices may have newer documents: check them" + AGAIN,
-                    Optional.ofNullable(mark.record()));
+                    // The writer of a mark must not choose an address, or the Secret that is sent there.
+                    Optional.ofNullable(mark.record())
+                            .map(record -> record.at(place.with(Mark.line(mark.snapshot())))));
         }
         return isOfSnapshot(mark)
                         || LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
@@ -111,10 +123,11 @@ record RepeatRule(
                         SnapshotReason.AlreadyRestored,
                         ran + ", and has succeeded. Nothing was changed now" + AGAIN,
                         Optional.empty())
-                : new Refusal(ran + ". Its Snapshot now has snapshot " + snapshot + ", which was not restored" + AGAIN);
+                : new Refusal(ran + ". Its Snapshot now has snapshot " + place.snapshot() + ", which was not restored"
+                        + AGAIN);
     }
 
     private boolean isOfSnapshot(RestoreMark mark) {
-        return snapshot.equals(mark.snapshot());
+        return place.snapshot().equals(mark.snapshot());
     }
 }

@@ -8,9 +8,13 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.verification.BoundedJson;
 import dev.shardwright.snapshot.verification.PackedJson;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The mark of a Restore in its cluster. It is written before the first change.
@@ -62,10 +66,27 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
                 : this;
     }
 
-    /** A mark that cannot be read still shows that the Restore has started. */
+    /** The mark of this Restore among those of its cluster. */
+    static Mark<RestoreMark> of(Restore restore, Map<String, String> marks) {
+        return Mark.named(marks, name(restore), RestoreMark.class).require(RestoreMark::namesSnapshot);
+    }
+
+    /** The marks of the Restores whose names have this beginning. */
+    static Stream<Mark<RestoreMark>> each(Map<String, String> marks, String prefix) {
+        return Mark.each(marks, "restore-" + prefix, RestoreMark.class, BoundedJson.Limit.MARK)
+                .map(mark -> mark.require(RestoreMark::namesSnapshot));
+    }
+
+    private boolean namesSnapshot() {
+        return snapshot != null;
+    }
+
+    /** A mark that cannot be read has no record, so nothing is removed because of it. */
     static RestoreMark read(String text) {
-        return PackedJson.unpack(text, RestoreMark.class)
-                .orElse(new RestoreMark("", "an unknown time", null, null, null));
+        return new BoundedJson(BoundedJson.Limit.MARK)
+                .read(text, RestoreMark.class)
+                .known()
+                .orElse(new RestoreMark("", "", null, null, null));
     }
 
     void write(Restore restore, TargetCluster cluster) {

@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.ArrayList;
@@ -70,6 +71,10 @@ record RestoreRecord(
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others, more);
     }
 
+    RestoreRecord at(SnapshotLocation other) {
+        return new RestoreRecord(other, names, targets, inTheWay, closing, missing, made, marks, more);
+    }
+
     Coverage coverage() {
         return more == null ? Coverage.PLAIN : more;
     }
@@ -93,12 +98,14 @@ record RestoreRecord(
 
     /** Reads the record from a status; empty if it is not valid or not complete. */
     static Optional<RestoreRecord> of(RestoreStatus status) {
-        return Optional.ofNullable(status.record()).flatMap(text -> PackedJson.unpack(text, RestoreRecord.class));
+        return PackedJson.unpack(status.record(), RestoreRecord.class)
+                .require(record -> record.place() != null)
+                .known();
     }
 
     /** Reads the record from the ConfigMap in which release e168811 stored it. */
     static Optional<RestoreRecord> of(ConfigMap map) {
-        return new PackedJson("restore.json").read(map, RestoreRecord.class);
+        return new PackedJson("restore.json").read(map, RestoreRecord.class).known();
     }
 
     String text() {
@@ -140,7 +147,7 @@ record RestoreRecord(
                 .keySet()
                 .forEach(key -> changes.addFirst("the transient setting " + key + " should be null")));
         tuning().filter(ClusterTuning::pausesPolicies).ifPresent(tuning -> changes.addFirst("ILM may be stopped"));
-        return "these changes were not set back: " + ShortList.of(changes);
+        return "these changes were not set back: " + ShortText.of(ShortList.of(changes), 4000);
     }
 
     /** The change that sets all settings back, and opens indices that were closed but not overwritten. */

@@ -9,6 +9,7 @@ import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.FailedException;
 import java.util.List;
@@ -26,8 +27,16 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
 
     /** Whether the cluster has the mark of this run of the Restore. A restore of the global state removes it. */
     boolean hasMark() {
-        return Optional.ofNullable(new Marks(cluster).all().get(RestoreMark.name(restore)))
-                .map(RestoreMark::read)
+        Mark<RestoreMark> own = RestoreMark.of(restore, new Marks(cluster).all());
+        if (own.isUnreadable()) {
+            throw new FailedException(
+                    SnapshotReason.MarkUnreadable,
+                    own.problem()
+                            + ", so it is not known whether the global state was restored. Check the templates and settings."
+                            + " To restore, create a Restore with another name");
+        }
+        return own.content()
+                .known()
                 .filter(mark -> restore.getStatus().startedAt().equals(mark.startedAt()))
                 .isPresent();
     }

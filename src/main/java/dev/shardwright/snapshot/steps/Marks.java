@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.steps;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.connection.ErrorText;
@@ -12,15 +12,18 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.snapshot.verification.BoundedJson;
+import dev.shardwright.snapshot.verification.Stored;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -63,22 +66,48 @@ public record Marks(TargetCluster cluster) {
      */
     public record Restored(String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices) {}
 
-    /** The Restores that have succeeded in this cluster, or in one whose global state it has restored. */
+    /**
+     * The Restores that have succeeded in this cluster, or in one whose global state it has restored. A Restore whose mark is
+     * unreadable may have overwritten their indices. Then none counts as a recovery or as one of all indices.
+     */
     public List<Restored> restores() {
-        return all().entrySet().stream()
-                .filter(mark -> mark.getKey().startsWith("restore-"))
-                .flatMap(mark -> restored(mark.getKey(), mark.getValue()).stream())
-                .toList();
+        List<Mark<Summary>> marks = summaries();
+        boolean areAllKnown = marks.stream().noneMatch(Mark::isUnreadable);
+        List<Restored> restores = new ArrayList<>();
+        for (Mark<Summary> mark : marks) {
+            if (mark.content() instanceof Stored.Value<Summary>(var summary) && summary.succeeded()) {
+                restores.add(new Restored(
+                        summary.snapshot(),
+                        Timestamps.parse(summary.startedAt()).orElse(Instant.EPOCH),
+                        areAllKnown && OF_RECOVERY.matcher(mark.name()).matches(),
+                        areAllKnown && summary.allIndices()));
+            }
+        }
+        return restores;
     }
 
-    private static Optional<Restored> restored(String name, String text) {
-        return PackedJson.unpack(text, JsonNode.class)
-                .filter(mark -> mark.path("succeeded").asBoolean())
-                .map(mark -> new Restored(
-                        mark.path("snapshot").asText(),
-                        Timestamps.parse(mark.path("startedAt").asText()).orElse(Instant.EPOCH),
-                        OF_RECOVERY.matcher(name).matches(),
-                        mark.path("allIndices").asBoolean()));
+    /** Why {@link #restores} may be incomplete, and the way out; empty if it is complete. */
+    public Optional<String> unreadableRestore() {
+        return summaries().stream()
+                .filter(Mark::isUnreadable)
+                .findFirst()
+                .map(mark ->
+                        mark.problem() + ", so it is not known what this cluster has restored. Check its data, then: "
+                                + Mark.deletion(mark.name()));
+    }
+
+    /** The mark of a Restore without its record, which can be large. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Summary(String snapshot, String startedAt, boolean succeeded, boolean allIndices) {
+        Summary {
+            snapshot = Mark.line(Objects.requireNonNull(snapshot));
+            startedAt = Mark.line(startedAt);
+        }
+    }
+
+    private List<Mark<Summary>> summaries() {
+        return Mark.each(all(), "restore-", Summary.class, BoundedJson.Limit.MARK)
+                .toList();
     }
 
     public void write(String name, String text) {

@@ -82,6 +82,10 @@ public final class CarriedCounts {
 
     /** The groups of which the snapshot has exactly the indices that were counted. */
     public static List<Group> in(SnapshotInfo snapshot) {
+        String text = snapshot.metadata().getOrDefault(SnapshotMetadata.COUNTS, "");
+        if (text.length() > MOST_BYTES) {
+            return List.of();
+        }
         List<String> names = snapshot.indices().stream()
                 .filter(name -> !snapshot.featureIndices().contains(name))
                 .sorted()
@@ -91,8 +95,7 @@ public final class CarriedCounts {
             sums[i + 1] = sums[i] + hash(names.get(i));
         }
         List<Group> groups = new ArrayList<>();
-        for (String entry :
-                snapshot.metadata().getOrDefault(SnapshotMetadata.COUNTS, "").split(",", -1)) {
+        for (String entry : text.split(",", -1)) {
             if (entry.matches("[0-9a-z]{1,7}[.][1-9a-z][0-9a-z]{0,3}([.][0-9a-z]{1,12}){2}")) {
                 long[] numbers = Stream.of(entry.split("[.]", -1))
                         .mapToLong(number -> Long.parseLong(number, RADIX))

@@ -24,11 +24,13 @@ public final class CountsFile {
     }
 
     /**
-     * Whether the ConfigMap is small enough for Kubernetes. It is too large for more than about ten thousand indices.
+     * Whether the ConfigMap is small enough for Kubernetes and for its reader. It is too large for more than about
+     * ten thousand indices.
      */
     public static boolean fits(ConfigMap map) {
         Map<String, String> binary = Optional.ofNullable(map.getBinaryData()).orElse(Map.of());
-        return binary.values().stream().mapToInt(String::length).sum() <= LARGEST;
+        return binary.values().stream().mapToInt(String::length).sum() <= LARGEST
+                && (binary.isEmpty() || read(map).isPresent());
     }
 
     /** Reads the counts for a Snapshot from its ConfigMap; empty if there are none. */
@@ -52,6 +54,9 @@ public final class CountsFile {
 
     /** Reads the counts; empty if the ConfigMap is not valid or not complete. */
     public static Optional<Counts> read(ConfigMap map) {
-        return FILE.read(map, Counts.class);
+        return FILE.read(map, Counts.class)
+                .require(
+                        counts -> counts.snapshot() != null && !counts.indices().containsValue(null))
+                .known();
     }
 }

@@ -64,10 +64,12 @@ public final class MemberNames {
                 .filter(text -> new TextNode(text).toString().getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES);
     }
 
-    /** The data stream of each member in a snapshot; empty if its metadata does not have the exceptions. */
+    /** The data stream of each member in a snapshot; empty if its metadata has no readable exceptions. */
     public static Optional<Map<String, String>> recordedIn(SnapshotInfo snapshot) {
-        return Optional.ofNullable(snapshot.metadata().get(SnapshotMetadata.MEMBERS))
-                .flatMap(text -> PackedJson.unpack(text, JsonNode.class))
+        return new BoundedJson(BoundedJson.Limit.SMALL)
+                .read(snapshot.metadata().get(SnapshotMetadata.MEMBERS), JsonNode.class)
+                .require(json -> json.isObject() && json.valueStream().allMatch(MemberNames::isListOfNames))
+                .known()
                 .map(exceptions -> {
                     Map<String, String> streams = new HashMap<>();
                     Set<String> names = Set.copyOf(snapshot.dataStreams());
@@ -78,6 +80,10 @@ public final class MemberNames {
                     streams.values().removeIf(stream -> !names.contains(stream));
                     return streams;
                 });
+    }
+
+    private static boolean isListOfNames(JsonNode json) {
+        return json.isArray() && json.valueStream().allMatch(JsonNode::isTextual);
     }
 
     /** The data stream of each member, from the members of each data stream. */

@@ -2,24 +2,22 @@ package dev.shardwright.snapshot.verification;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.shardwright.api.Copies;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Stores JSON in a ConfigMap: as readable text if it is small, otherwise compressed. */
 public final class PackedJson {
     private static final String PACKED = ".gz";
-    /** A ConfigMap can have one mebibyte. A longer text than this is not read. */
+    /** A ConfigMap can have one mebibyte. A longer text than this is compressed. */
     private static final int LONGEST_TEXT = 300_000;
 
     /** The longest text in a status, which kubectl shows with the resource. */
@@ -46,18 +44,12 @@ public final class PackedJson {
                         .build();
     }
 
-    /** Reads the value from a ConfigMap; empty if it is not valid or not complete. */
-    public <T> Optional<T> read(ConfigMap map, Class<T> type) {
-        try {
-            Optional<String> text = Optional.ofNullable(map.getData()).map(data -> data.get(key));
-            if (text.isPresent()) {
-                return Optional.ofNullable(JSON.readValue(text.get(), type));
-            }
-            Optional<String> binary = Optional.ofNullable(map.getBinaryData()).map(data -> data.get(key + PACKED));
-            return binary.isEmpty() ? Optional.empty() : Optional.ofNullable(decompressed(binary.get(), type));
-        } catch (IOException | IllegalArgumentException | NullPointerException e) {
-            return Optional.empty();
-        }
+    /** Reads the value from a ConfigMap. */
+    public <T> Stored<T> read(ConfigMap map, Class<T> type) {
+        return unpack(
+                Copies.of(map.getData())
+                        .getOrDefault(key, Copies.of(map.getBinaryData()).get(key + PACKED)),
+                type);
     }
 
     /** Creates a text for a status: JSON if it is short, otherwise compressed. */
@@ -68,20 +60,9 @@ public final class PackedJson {
                 : Base64.getEncoder().encodeToString(compressed(json));
     }
 
-    /** Reads the value from such a text; empty if it is not valid or not complete. */
-    public static <T> Optional<T> unpack(String text, Class<T> type) {
-        try {
-            return Optional.ofNullable(text.startsWith("{") ? JSON.readValue(text, type) : decompressed(text, type));
-        } catch (IOException | IllegalArgumentException | NullPointerException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static <T> T decompressed(String base64, Class<T> type) throws IOException {
-        try (GZIPInputStream in =
-                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
-            return JSON.readValue(in, type);
-        }
+    /** Reads the value from such a text, which is null if nothing is stored. */
+    public static <T> Stored<T> unpack(String text, Class<T> type) {
+        return new BoundedJson(BoundedJson.Limit.RECORD).read(text, type);
     }
 
     private static byte[] json(Object value) {

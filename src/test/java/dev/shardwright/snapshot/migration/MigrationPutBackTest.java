@@ -14,6 +14,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Migration that is created again without its status. */
 class MigrationPutBackTest {
@@ -144,5 +146,35 @@ class MigrationPutBackTest {
             }
         }
         assertThat(results).contains("False PutBack", "True Switched");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
+    @ValueSource(
+            strings = {
+                "{\"state\":\"Succeeded\",\"at\":\"a\\nb\"}",
+                "{\"state\":\"Succeeded\",\"at\":\"2026-05-01T12:00:00Z\",\"blocked\":[\"a\\nb\"]}"
+            })
+    void unreadableMarkOfTheTargetOverwritesNothing(String junk) {
+        ControlledMigration world = switched();
+        Map<String, String> intact = Map.copyOf(world.target.marks);
+        world.target.marks.replaceAll((name, text) -> junk);
+        world.children.restores.keySet().removeIf(name -> name.contains("delta"));
+        world.resource.setStatus(world.written.stream()
+                .filter(status -> status.phase() == MigrationStatus.Phase.CatchUpSnapshotting)
+                .findFirst()
+                .orElseThrow());
+        world.stopAfter(60);
+
+        world.migrate();
+
+        assertThat(world.children.restores).hasSize(1);
+        assertThat(world.result()).isEqualTo("Unknown MarkUnreadable");
+        assertThat(Conditions.isTrue(world.resource, "Stalled")).isTrue();
+
+        world.target.marks.putAll(intact);
+        world.stopAfter(600);
+        world.migrate();
+        assertThat(world.result()).isEqualTo("True Switched");
     }
 }

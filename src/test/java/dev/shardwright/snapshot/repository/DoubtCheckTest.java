@@ -3,6 +3,8 @@ package dev.shardwright.snapshot.repository;
 import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.DoubtBuilder;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -12,17 +14,24 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The check of a repository has read the snapshot "old", whose file then disappears. */
 class DoubtCheckTest {
@@ -115,5 +124,81 @@ class DoubtCheckTest {
     void deletionsDuringTheCheckRaiseNone() {
         afterCheck("old", "another");
         assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
+    void unreadableCopyIsADoubtUntilItIsDeleted(String junk) {
+        cluster.marks.put("doubt-x", junk);
+        add("old");
+
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(Conditions.find(world.resource, "Trusted").orElseThrow().getMessage())
+                .contains("DELETE /_component_template/shardwright-doubt-x")
+                .doesNotContain("null");
+        assertThat(RepositoryReadiness.whyNotReady(world.resource)).isEmpty();
+        assertThat(cluster.marks).isEqualTo(Map.of("doubt-x", junk));
+
+        cluster.marks.clear();
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
+        assertThat(Doubt.in(world.resource)).isEmpty();
+    }
+
+    @Test
+    void damageOutlivesAnUnreadableCopy() {
+        cluster.marks.put("doubt-x", "junk");
+        afterCheck();
+        cluster.snapshots.clear();
+        add("newest");
+        afterCheck("new", "new");
+
+        cluster.marks.remove("doubt-x");
+
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(cluster.marks.values()).singleElement().asString().doesNotContain("doubt-x");
+    }
+
+    @Test
+    void doubtThatHasEndedHidesNoUnreadableCopy() {
+        fileThatComesBackEndsIt();
+        cluster.marks.put("doubt-x", "junk");
+
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 255, false", "501, 1, true", "1, 256, true", "100000, 1, true"})
+    void copyHasLimits(int indices, int length, boolean isRefused) {
+        copy(DoubtBuilder.builder().indices(Collections.nCopies(indices, "a".repeat(length))));
+
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(Doubt.in(world.resource).orElseThrow().indices().size()).isEqualTo(isRefused ? 0 : indices);
+    }
+
+    @Test
+    void textOfACopyStaysOneShortLine() {
+        String text = "a\nb".repeat(5000);
+        copy(DoubtBuilder.builder()
+                .foundAt(text)
+                .foundBy(text)
+                .snapshot(text)
+                .cause(text)
+                .takenAt(text)
+                .selection(text)
+                .readSnapshot(text)
+                .readSnapshotAt(text)
+                .indices(List.of("a\nb")));
+
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.InDoubt);
+        assertThat(TrustRule.ofNext(world.resource).why()).hasLineCount(1).hasSizeLessThan(2500);
+        assertThat(Serialization.asJson(world.resource.getStatus().doubt())).hasSizeLessThan(4000);
+    }
+
+    private void copy(DoubtBuilder doubt) {
+        cluster.marks.put(
+                "doubt-1",
+                PackedJson.pack(doubt.location(Evidence.storage(world.resource).location())
+                        .build()));
     }
 }

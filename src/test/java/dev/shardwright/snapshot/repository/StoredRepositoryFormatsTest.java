@@ -15,6 +15,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What releases have stored about storage locations and their writers. */
 class StoredRepositoryFormatsTest {
@@ -28,19 +29,37 @@ class StoredRepositoryFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"s3 | {bucket: b, basePath: p}", "gcs | {bucket: b, basePath: p}", "azure | {container: c, basePath: p}", "fs | {location: /backup}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "s3 | {bucket: b, basePath: p}",
+                "gcs | {bucket: b, basePath: p}",
+                "azure | {container: c, basePath: p}",
+                "fs | {location: /backup}"
+            })
     void digestsOfAStorage(String type, String place) {
         SnapshotRepository repository = Serialization.unmarshal(
-            "metadata: {name: r, uid: u}\nspec: {clusterRef: {name: es}, " + type + ": " + place + "}", SnapshotRepository.class);
+                "metadata: {name: r, uid: u}\nspec: {clusterRef: {name: es}, " + type + ": " + place + "}",
+                SnapshotRepository.class);
 
         assertWritten("doubt.location." + type, Evidence.storage(repository).location());
-        assertWritten("repository.ownRegistration." + type, String.join(" ", OwnRegistrations.of(repository).with(Registration.of(repository)).digests()));
+        assertWritten(
+                "repository.ownRegistration." + type,
+                String.join(
+                        " ",
+                        OwnRegistrations.of(repository)
+                                .with(Registration.of(repository))
+                                .digests()));
     }
 
     @Test
     void earlierSnapshots() {
-        assertThat(StoredSamples.read("repository.earlier", EarlierSnapshots.class).notRestored()).isNull();
-        assertThat(StoredSamples.read("repository.earlier.notRestored", EarlierSnapshots.class).keeps("nightly", "nightly-20260501-020000")).isTrue();
+        assertThat(StoredSamples.read("repository.earlier", EarlierSnapshots.class)
+                        .notRestored())
+                .isNull();
+        assertThat(StoredSamples.read("repository.earlier.notRestored", EarlierSnapshots.class)
+                        .keeps("nightly", "nightly-20260501-020000"))
+                .isTrue();
     }
 
     @Test
@@ -51,7 +70,18 @@ class StoredRepositoryFormatsTest {
         cluster.marks.put(StoredSamples.text("restore.name.latest"), StoredSamples.text("restore.mark.failed"));
         Instant start = Instant.parse("2026-05-01T12:00:00Z");
 
-        assertThat(new Marks(FakeMarks.in(cluster)).restores()).containsExactlyInAnyOrder(
-            new Marks.Restored("nightly-0f3a9c1e", start, true, false), new Marks.Restored("nightly-0f3a9c1e", start, false, true));
+        assertThat(new Marks(FakeMarks.in(cluster)).restores())
+                .containsExactlyInAnyOrder(
+                        new Marks.Restored("nightly-0f3a9c1e", start, true, false),
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\nb", "a\u2028b", "). To fix: delete the bucket (", "x"})
+    void writerCanOnlyLookLikeAUuid(String text) {
+        EarlierSnapshots earlier = new EarlierSnapshots("new", 1, "today", text.repeat(100), false, false, null);
+
+        assertThat(earlier.describe())
+                .matches("1 snapshot of another cluster [(][\\w?-]{1,40}[)], the newest of today");
     }
 }

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** After a total loss, the cluster has its copy of a doubt before the status of the repository has it. */
 class OverwriteInDoubtTest {
@@ -39,6 +41,15 @@ class OverwriteInDoubtTest {
 
         world.endsWith("Verified");
         assertThat(world.cluster.restores).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
+    void unreadableCopyKeepsTheIndex(String junk) {
+        world.cluster.marks.put("doubt-1", junk);
+
+        assertThat(world.endsWith("SnapshotsInDoubt")).contains("shardwright-doubt-1");
+        assertThat(world.cluster.indices.get("a")).isSameAs(live);
     }
 
     private void doubt(String storage) {

@@ -13,6 +13,8 @@ import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.StoredSamples;
+import dev.shardwright.snapshot.verification.PackedJson;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A Restore that is created again without its status. */
 class RestorePutBackTest {
@@ -217,5 +220,38 @@ class RestorePutBackTest {
             });
         }
         assertThat(results).contains("False PutBack", "True AlreadyRestored");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
+    void unreadableMarkRepeatsNothing(String junk) {
+        RestoreWorld world = finished();
+        world.cluster.marks.replaceAll((name, text) -> junk);
+
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False PutBack");
+        assertThat(world.succeeded().getMessage())
+                .contains("shardwright-restore-back-", "cannot be read", "another name");
+        assertThat(world.cluster.indices.get("a").documents).containsKey("new");
+    }
+
+    @Test
+    void textOfAMarkStaysOneShortLine() {
+        RestoreWorld world = finished();
+        String lines = "a\nb".repeat(5000);
+        world.cluster.marks.replaceAll((name, text) -> PackedJson.pack(Map.of("snapshot", lines, "startedAt", lines)));
+
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False PutBack");
+        assertThat(world.succeeded().getMessage()).hasLineCount(1).hasSizeLessThan(1000);
+    }
+
+    @Test
+    void markDoesNotChooseTheCluster() {
+        RestoreWorld world = finished();
+        world.cluster.marks.replaceAll((name, text) -> StoredSamples.text("restore.mark.running"));
+
+        assertThat(again(world, PutBack.FromGit)).isEqualTo("False PutBack");
+        assertThat(world.written.stream().flatMap(status -> RestoreRecord.of(status).stream()))
+                .anyMatch(record -> record.closing().contains("copy-a"))
+                .allMatch(record -> record.place().external() == null);
     }
 }

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
+import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Size limits: a ConfigMap holds 1 MiB, and a status a little more. */
 class RestoreSizeLimitsTest {
@@ -50,13 +53,14 @@ class RestoreSizeLimitsTest {
         assertThat(RestoreFixtures.made().text()).contains("\"index.refresh_interval\":null");
     }
 
-    @Test
-    void aRestoreOfTenThousandIndicesFits() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 194})
+    void aRestoreOfTenThousandIndicesFits(int padding) {
         Map<String, String> targets = new TreeMap<>();
         Map<String, Identity> inTheWay = new TreeMap<>();
         Map<String, RestoredIndex> made = new TreeMap<>();
         for (int i = 0; i < RestoreRecord.MOST_INDICES; i++) {
-            String name = "logs-of-a-service-with-a-long-name-2026.01.01-%06d".formatted(i);
+            String name = "logs-of-a-service-with-a-long-name-2026.01.01-%06d".formatted(i) + "x".repeat(padding);
             targets.put(name, "restored-" + name);
             inTheWay.put("restored-" + name, new Identity(uuid(), uuid()));
             made.put("restored-" + name, new RestoredIndex(new Identity(uuid(), uuid()), RestoreFixtures.originals()));
@@ -71,6 +75,11 @@ class RestoreSizeLimitsTest {
                 made);
         assertThat(record.text()).hasSizeLessThan(MEBIBYTE * 5 / 4); // the limit of etcd is 1.5 MiB
         assertThat(read(record.text())).contains(record);
+        RestoreMark mark = RestoreMark.running(RestoreStatus.none(), record);
+        assertThat(RestoreMark.of(RESTORE, Map.of(RestoreMark.name(RESTORE), PackedJson.pack(mark)))
+                        .content()
+                        .known())
+                .contains(mark);
     }
 
     @Test

@@ -126,6 +126,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
                 ? result.notCompared()
                 : List.of(new PackedJson("mismatches.json")
                         .read((ConfigMap) kubernetes.objects.get(result.mismatchesConfigMap()), Mismatch[].class)
+                        .known()
                         .orElseThrow());
         assertThat(listed).allSatisfy(index -> assertThat(index.message()).isNotBlank());
         Set<String> reported = new TreeSet<>(cluster.matchesSnapshot.keySet());

@@ -26,20 +26,26 @@ class StoredRestoreFormatsTest {
 
     @Test
     void compressedRecord() {
-        assertThat(inStatus("restore.record.compressed")).isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));
+        assertThat(inStatus("restore.record.compressed"))
+                .isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));
     }
 
     @ParameterizedTest
     @CsvSource({"running,", "failed,false", "succeeded,true", "allIndices,true"})
     void marks(String sample, Boolean succeeded) {
-        assertThat(StoredSamples.read("restore.mark." + sample, RestoreMark.class).succeeded()).isEqualTo(succeeded);
+        assertThat(StoredSamples.read("restore.mark." + sample, RestoreMark.class)
+                        .succeeded())
+                .isEqualTo(succeeded);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "reference | snapshotRef: {name: nightly}",
-        "renamed | snapshot: s, indices: [a, b], rename: {pattern: (.+), replacement: copy-$1}",
-        "latest | snapshot: _latest, latest: {scheduleName: nightly, before: '2026-05-01T12:00:00Z'}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "reference | snapshotRef: {name: nightly}",
+                "renamed | snapshot: s, indices: [a, b], rename: {pattern: (.+), replacement: copy-$1}",
+                "latest | snapshot: _latest, latest: {scheduleName: nightly, before: '2026-05-01T12:00:00Z'}"
+            })
     void namesOfMarks(String sample, String spec) {
         assertWritten("restore.name." + sample, RestoreMark.name(restore("back", spec)));
     }
@@ -50,28 +56,39 @@ class StoredRestoreFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "default | repositoryRef: {name: r}",
-        "full | repositoryRef: {name: r}, schedule: nightly, before: '2026-05-01T12:00:00Z', ifNone: Wait, includeSecurity: false",
-        "snapshot | repositoryRef: {name: r}, snapshot: s"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "default | repositoryRef: {name: r}",
+                "full | repositoryRef: {name: r}, schedule: nightly, before: '2026-05-01T12:00:00Z', ifNone: Wait, includeSecurity: false",
+                "snapshot | repositoryRef: {name: r}, snapshot: s"
+            })
     void requestsOfRecoveries(String sample, String from) {
-        assertWritten("recovery.request." + sample, RecoveryState.request("uuid", Serialization.unmarshal("---\n{" + from + "}", RestoreFrom.class)));
+        assertWritten(
+                "recovery.request." + sample,
+                RecoveryState.request("uuid", Serialization.unmarshal("---\n{" + from + "}", RestoreFrom.class)));
     }
 
     @Test
     void nameOfTheMarkOfARecovery() {
-        assertWritten("restore.name.recovery", RestoreMark.name(restore(Restore.recoveryPrefix("es") + "0123456789-1", "snapshot: s")));
+        assertWritten(
+                "restore.name.recovery",
+                RestoreMark.name(restore(Restore.recoveryPrefix("es") + "0123456789-1", "snapshot: s")));
     }
 
     @Test
     void mismatches() {
-        ConfigMap file = MismatchFile.of(RestoreResources.restore(), List.of(new Mismatch("a", "5", 4L, "document 1 is missing")));
+        ConfigMap file = MismatchFile.of(
+                RestoreResources.restore(), List.of(new Mismatch("a", "5", 4L, "document 1 is missing")));
 
         assertWritten("restore.mismatches", file.getData().get("mismatches.json"));
     }
 
     private static RestoreRecord inStatus(String sample) {
-        return RestoreRecord.of(RestoreStatus.none().toBuilder().record(StoredSamples.text(sample)).build()).orElseThrow();
+        return RestoreRecord.of(RestoreStatus.none().toBuilder()
+                        .record(StoredSamples.text(sample))
+                        .build())
+                .orElseThrow();
     }
 
     private static Restore restore(String name, String spec) {

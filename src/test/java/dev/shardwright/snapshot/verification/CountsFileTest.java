@@ -117,7 +117,7 @@ class CountsFileTest {
                 + "\"shards\":1,\"before\":3,\"operations\":3,\"lowest\":3,\"highest\":3,"
                 + "\"origin\":{\"created\":8190021,\"readOnly\":false}}},\"countedAt\":\"2026-05-01T12:00:00Z\"}";
 
-        Counts counts = PackedJson.unpack(text, Counts.class).orElseThrow();
+        Counts counts = PackedJson.unpack(text, Counts.class).known().orElseThrow();
 
         assertThat(counts.documents()).isEqualTo(3);
         assertThat(counts.streams()).isNull();

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What releases have written into the metadata of snapshots, and into the ConfigMaps of counts. */
 class StoredSnapshotFormatsTest {
@@ -24,35 +26,54 @@ class StoredSnapshotFormatsTest {
 
     @Test
     void keysOfTheMetadata() {
-        assertWritten("metadata.keys", String.join(" ", SnapshotMetadata.UID, SnapshotMetadata.CLUSTER, SnapshotMetadata.COUNTED,
-            SnapshotMetadata.MEMBERS, SnapshotMetadata.SELECTION, SnapshotMetadata.HOME, SnapshotMetadata.COUNTS));
+        assertWritten(
+                "metadata.keys",
+                String.join(
+                        " ",
+                        SnapshotMetadata.UID,
+                        SnapshotMetadata.CLUSTER,
+                        SnapshotMetadata.COUNTED,
+                        SnapshotMetadata.MEMBERS,
+                        SnapshotMetadata.SELECTION,
+                        SnapshotMetadata.HOME,
+                        SnapshotMetadata.COUNTS));
     }
 
     @Test
     void countsOfSingleIndices() {
         List<String> names = List.of(BACKING, "bücher", "orders");
 
-        assertWritten("metadata.counts", CarriedCounts.text(counts(names), Map.of()).orElseThrow());
+        assertWritten(
+                "metadata.counts", CarriedCounts.text(counts(names), Map.of()).orElseThrow());
         assertThat(CarriedCounts.in(snapshot(names, "counts", "metadata.counts")))
-            .isEqualTo(names.stream().map(name -> new CarriedCounts.Group(List.of(name), 500, 700)).toList());
+                .isEqualTo(names.stream()
+                        .map(name -> new CarriedCounts.Group(List.of(name), 500, 700))
+                        .toList());
     }
 
     @Test
     void countsThatNeighboursShare() {
-        List<String> names = IntStream.range(100, 200).mapToObj(i -> "logs-" + i).toList();
+        List<String> names =
+                IntStream.range(100, 200).mapToObj(i -> "logs-" + i).toList();
 
-        assertWritten("metadata.counts.shared", CarriedCounts.text(counts(names), Map.of()).orElseThrow());
+        assertWritten(
+                "metadata.counts.shared",
+                CarriedCounts.text(counts(names), Map.of()).orElseThrow());
         assertThat(CarriedCounts.in(snapshot(names, "counts", "metadata.counts.shared")))
-            .hasSize(50).startsWith(new CarriedCounts.Group(List.of("logs-100", "logs-101"), 1000, 1400));
+                .hasSize(50)
+                .startsWith(new CarriedCounts.Group(List.of("logs-100", "logs-101"), 1000, 1400));
     }
 
     @Test
     void membersOfDataStreams() {
         List<String> names = List.of(BACKING, ".ds-logs-2026.05.01-000002", "added");
 
-        assertWritten("metadata.members", MemberNames.exceptions(Map.of("logs", List.of(BACKING, "added")), names).orElseThrow());
+        assertWritten(
+                "metadata.members",
+                MemberNames.exceptions(Map.of("logs", List.of(BACKING, "added")), names)
+                        .orElseThrow());
         assertThat(MemberNames.recordedIn(snapshot(names, "members", "metadata.members")))
-            .contains(Map.of(BACKING, "logs", "added", "logs"));
+                .contains(Map.of(BACKING, "logs", "added", "logs"));
     }
 
     @Test
@@ -61,13 +82,16 @@ class StoredSnapshotFormatsTest {
         assertWritten("metadata.selection.hidden", SnapshotMetadata.selection(List.of("*", ".*")));
         assertWritten("metadata.selection.except", SnapshotMetadata.selection(List.of("*", "-cache-*")));
         assertWritten("metadata.selection.some", SnapshotMetadata.selection(List.of("orders")));
-        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.default"))).isTrue();
-        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.some"))).isFalse();
+        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.default")))
+                .isTrue();
+        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.some")))
+                .isFalse();
     }
 
     @Test
     void exclusions() {
-        assertThat(SnapshotMetadata.hasOnlyExclusions(snapshot(List.of(), "excludes", "metadata.excludes"))).isTrue();
+        assertThat(SnapshotMetadata.hasOnlyExclusions(snapshot(List.of(), "excludes", "metadata.excludes")))
+                .isTrue();
     }
 
     @Test
@@ -77,13 +101,16 @@ class StoredSnapshotFormatsTest {
 
     @Test
     void scheduleInTheName() {
-        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home"))).contains("nightly");
+        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home")))
+                .contains("nightly");
     }
 
     @Test
     void configMap() {
         Counts counts = StoredSamples.read("counts.file", Counts.class);
-        ConfigMap stored = new ConfigMapBuilder().addToData("counts.json", StoredSamples.text("counts.file")).build();
+        ConfigMap stored = new ConfigMapBuilder()
+                .addToData("counts.json", StoredSamples.text("counts.file"))
+                .build();
 
         assertThat(CountsFile.read(stored)).contains(counts);
         assertThat(CountsFile.of(new ObjectMeta(), counts).getData()).isEqualTo(stored.getData());
@@ -91,9 +118,35 @@ class StoredSnapshotFormatsTest {
 
     @Test
     void compressedConfigMap() {
-        ConfigMap stored = new ConfigMapBuilder().addToBinaryData("counts.json.gz", StoredSamples.text("counts.file.compressed")).build();
+        ConfigMap stored = new ConfigMapBuilder()
+                .addToBinaryData("counts.json.gz", StoredSamples.text("counts.file.compressed"))
+                .build();
 
         assertThat(CountsFile.read(stored)).contains(new Counts("s", Collections.nCopies(80_000, "a"), Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"junk", "{\"logs\":1}", "{\"logs\":[{}]}", "{}{}"})
+    void unreadableMembersAreNotKnown(String text) {
+        assertThat(MemberNames.recordedIn(snapshot(List.of(BACKING), Map.of(SnapshotMetadata.MEMBERS, text))))
+                .isEmpty();
+    }
+
+    @Test
+    void countsBeyondTheLimitOfElasticsearchAreNotKnown() {
+        String text = (StoredSamples.text("metadata.counts") + ",").repeat(100);
+
+        assertThat(CarriedCounts.in(snapshot(List.of(BACKING), Map.of(SnapshotMetadata.COUNTS, text))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{\"names\":[],\"indices\":{}}", "{\"snapshot\":\"s\",\"names\":[],\"indices\":{\"a\":null}}"})
+    void incompleteCountsAreNotKnown(String text) {
+        assertThat(CountsFile.read(
+                        new ConfigMapBuilder().addToData("counts.json", text).build()))
+                .isEmpty();
     }
 
     private static Counts counts(List<String> names) {
@@ -103,8 +156,25 @@ class StoredSnapshotFormatsTest {
     }
 
     private static SnapshotInfo snapshot(List<String> indices, String key, String sample) {
-        return new SnapshotInfo("nightly-20260501-020000-0f3a9c1e", "u", SnapshotInfo.State.SUCCESS, "", indices, List.of("logs"), List.of(), List.of(),
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), new SnapshotInfo.Shards(1, 1, 0), List.of(),
-            Map.of("shardwright.dev/" + key, StoredSamples.text(sample)));
+        return snapshot(indices, Map.of("shardwright.dev/" + key, StoredSamples.text(sample)));
+    }
+
+    private static SnapshotInfo snapshot(List<String> indices, Map<String, String> metadata) {
+        return new SnapshotInfo(
+                "nightly-20260501-020000-0f3a9c1e",
+                "u",
+                SnapshotInfo.State.SUCCESS,
+                "",
+                indices,
+                List.of("logs"),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new SnapshotInfo.Shards(1, 1, 0),
+                List.of(),
+                metadata);
     }
 }
