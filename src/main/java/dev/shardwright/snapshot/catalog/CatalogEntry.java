@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.trust.DoubtRule;
 import java.util.function.Function;
 import java.time.Instant;
@@ -33,11 +34,13 @@ public final class CatalogEntry {
     private final SnapshotSummary summary;
     private final Supplier<SnapshotContent> content;
     private final Optional<String> schedule;
+    private final Optional<String> cluster;
 
     CatalogEntry(SnapshotSummary summary, Supplier<SnapshotContent> content) {
         this.summary = summary;
         this.content = content;
         this.schedule = SnapshotMetadata.schedule(summary.name());
+        this.cluster = metadata(SnapshotMetadata.CLUSTER).map(EarlierSnapshots::uuid);
     }
 
     /** The newest snapshot of each kind. */
@@ -69,7 +72,7 @@ public final class CatalogEntry {
 
     /** The UUID of the cluster that has taken it; empty if the operator has not started it. */
     public Optional<String> cluster() {
-        return metadata(SnapshotMetadata.CLUSTER);
+        return cluster;
     }
 
     public Optional<String> schedule() {

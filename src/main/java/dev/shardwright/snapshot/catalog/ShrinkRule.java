@@ -17,7 +17,7 @@ record ShrinkRule(CatalogEntry chosen) {
     private static final Duration MONTH = Duration.ofDays(32);
 
     /**
-     * The last snapshot with much more data.
+     * The last snapshot with much more data, if possible one of the whole cluster with its state.
      *
      * @param series the snapshots before the chosen one that have selected no more than it, each series with its newest first
      */
@@ -28,7 +28,7 @@ record ShrinkRule(CatalogEntry chosen) {
         Amount now = Amount.of(chosen);
         return series.stream()
                 .flatMap(earlier -> search(now, earlier, now.isNothing() ? earlier.size() : recent(earlier)).stream())
-                .max(Comparator.comparing(CatalogEntry::start));
+                .max(Comparator.comparing(CatalogEntry::hasGlobalState).thenComparing(larger -> larger.isOfCluster() || larger.hasOnlyExclusions()).thenComparing(CatalogEntry::start));
     }
 
     private int recent(List<CatalogEntry> earlier) {

@@ -165,7 +165,7 @@ public final class SnapshotChoiceRule {
         boolean selectsAll = chosen.isOfCluster() || !chosen.recordsSelection();
         Map<List<?>, List<CatalogEntry>> bySeries = before(chosen)
                 .filter(other -> wanted.isOfSchedule(other.name()) && (selectsAll || other.selection().equals(chosen.selection())))
-                .collect(Collectors.groupingBy(other -> List.of(other.series(), other.isOfCluster()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(other -> List.of(other.series(), other.isOfCluster(), other.hasGlobalState()), LinkedHashMap::new, Collectors.toList()));
         return new ShrinkRule(chosen).lastLarger(List.copyOf(bySeries.values())).map(larger -> text.shrunk(chosen, larger));
     }
 

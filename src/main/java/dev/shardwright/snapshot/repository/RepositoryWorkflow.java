@@ -285,7 +285,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 && !earlier.get().succeeded()
                 && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
             retry = VERIFICATION_PERIOD;
-            throw new FailedException(SnapshotReason.SecondWriter, Succession.refusal(run.resource(), earlier.get()));
+            throw new FailedException(SnapshotReason.SecondWriter, new Marks(cluster).unreadableRestore().map(why -> why + ". Also, ").orElse("") + Succession.refusal(run.resource(), earlier.get()));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
         if (!unknown.isEmpty() && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {

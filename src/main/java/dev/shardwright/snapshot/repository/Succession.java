@@ -83,6 +83,6 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
                 + repository.getMetadata().getNamespace() + " patch esrepo "
                 + repository.getMetadata().getName()
                 + " --type merge -p '{\"spec\":{\"succeeds\":\""
-                + earlier.writer().replaceAll("[^\\w-]", "?") + "\"}}'";
+                + earlier.writer() + "\"}}'";
     }
 }

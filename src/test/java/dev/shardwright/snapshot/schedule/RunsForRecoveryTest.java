@@ -19,8 +19,7 @@ class RunsForRecoveryTest {
 
     private Snapshot good(String time) {
         Snapshot run = scene.good(time);
-        ObjectNode status = Serialization.unmarshal(Serialization.asJson(run.getStatus()), ObjectNode.class);
- run.setStatus(Serialization.unmarshal(status.put("snapshot", run.getMetadata().getName() + "-0123abcd").toString(), SnapshotStatus.class));
+        run.setStatus(run.getStatus().toBuilder().snapshot(run.getMetadata().getName() + "-0123abcd").build());
         return run;
     }
 
