@@ -213,6 +213,14 @@ spec:
           annotations:
             summary: 'Data could not be read from SnapshotRepository {{ $labels.namespace }}/{{ $labels.name }}: its snapshots are in doubt.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BackupInDoubt.md
+        # A repository is checked every ten minutes, so one or two failed checks do not fire it.
+        - alert: RecoveryAtRisk
+          expr: max by (namespace, cluster) (shardwright_recovery_point_action_needed) == 1
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: 'If Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} were lost now, its data might not come back.'
+            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/RecoveryAtRisk.md
         # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck
           expr: |-

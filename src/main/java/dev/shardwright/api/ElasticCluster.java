@@ -72,6 +72,18 @@ import io.fabric8.kubernetes.model.annotation.Version;
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "UUID", jsonPath = ".status.clusterUUID", priority = 1)
+@AdditionalPrinterColumn(name = "Recovery", jsonPath = ".status.recoveryPoint.outcome", priority = 1)
+@AdditionalPrinterColumn(name = "Snapshot", jsonPath = ".status.recoveryPoint.snapshot", priority = 1)
+@AdditionalPrinterColumn(
+        name = "Snapshot age",
+        jsonPath = ".status.recoveryPoint.startedAt",
+        type = AdditionalPrinterColumn.Type.DATE,
+        priority = 1)
+@AdditionalPrinterColumn(
+        name = "Missing",
+        jsonPath = ".status.recoveryPoint.missing.count",
+        type = AdditionalPrinterColumn.Type.INTEGER,
+        priority = 1)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticClusterStatus> implements Namespaced {
     /** The setting cluster.name of the nodes. Kubernetes objects are named after the resource, and not after this. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -65,7 +66,12 @@ public record ElasticClusterStatus(
         String snapshotsRunningSince,
 
         @JsonPropertyDescription("What spec.restoreFrom has done. Absent if the cluster has formed without it.")
-        RecoveryStatus recovery)
+        RecoveryStatus recovery,
+
+        @JsonPropertyDescription(
+                "What a recovery would bring back if the cluster were lost now. Absent during a recovery,"
+                        + " and if the cluster has neither spec.restoreFrom nor a writable SnapshotRepository.")
+        RecoveryPoint recoveryPoint)
         implements HasConditions {
 
     public ElasticClusterStatus {

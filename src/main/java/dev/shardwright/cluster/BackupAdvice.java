@@ -4,14 +4,10 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +15,11 @@ import java.util.Optional;
 final class BackupAdvice {
     private BackupAdvice() {}
 
-    static Optional<String> of(ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories) {
+    static Optional<String> of(
+            ElasticCluster cluster,
+            Optional<String> uuid,
+            List<SnapshotRepository> repositories,
+            Optional<RecoveryPoint> point) {
         Optional<RestoreFrom> from = Optional.ofNullable(cluster.getSpec().restoreFrom());
         return repositories.stream()
                 .filter(repository -> !repository.getSpec().readOnly())
@@ -31,7 +31,8 @@ final class BackupAdvice {
                 .or(() -> repositories.stream()
                         .flatMap(repository -> aboutDoubt(repository, from).stream())
                         .findFirst())
-                .or(() -> from.flatMap(wanted -> forNextTime(wanted, repositories)));
+                .or(() -> from.flatMap(wanted -> forNextTime(wanted, repositories)))
+                .or(() -> point.map(RecoveryPoint::action));
     }
 
     private static Optional<String> aboutDoubt(SnapshotRepository repository, Optional<RestoreFrom> from) {
@@ -60,13 +61,9 @@ final class BackupAdvice {
     }
 
     private static Optional<String> forNextTime(RestoreFrom from, List<SnapshotRepository> repositories) {
-        Optional<SnapshotRepository> named =
-                repositories.stream().filter(from::names).findFirst();
-        if (named.isEmpty()) {
-            return Optional.of("spec.restoreFrom: this cluster has no SnapshotRepository "
-                    + from.repositoryRef().name() + ", so it would not come back after a loss");
-        }
-        if (named.get().getSpec().readOnly()) {
+        if (repositories.stream()
+                .noneMatch(repository ->
+                        from.names(repository) && !repository.getSpec().readOnly())) {
             return Optional.empty();
         }
         if (from.snapshot() != null) {
@@ -77,28 +74,29 @@ final class BackupAdvice {
                 .map(time -> "remove spec.restoreFrom.before: the next recovery would go back to " + time);
     }
 
-    /** @param snapshots those in the namespace */
-    static String newest(List<SnapshotRepository> repositories, List<Snapshot> snapshots, Instant now) {
-        if (repositories.isEmpty()) {
-            return "There is no snapshot: the cluster has no SnapshotRepository";
+    /** What a user who has lost the master nodes can get back from snapshots. */
+    static String newest(Optional<RecoveryPoint> found, List<SnapshotRepository> repositories) {
+        if (found.isEmpty()) {
+            return repositories.isEmpty()
+                    ? "There is no snapshot: the cluster has no SnapshotRepository"
+                    : "No snapshot is known: each SnapshotRepository of the cluster is read-only";
         }
-        List<String> names = repositories.stream()
-                .map(repository -> repository.getMetadata().getName())
-                .toList();
-        return snapshots.stream()
-                .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded")
-                        && Conditions.find(snapshot, "Expired").isEmpty()
-                        && names.contains(snapshot.getSpec().repositoryRef().name()))
-                .max(Comparator.comparing(BackupAdvice::start))
-                .map(snapshot -> "The newest Snapshot is "
-                        + snapshot.getMetadata().getName() + " of " + Timestamps.text(start(snapshot)) + ", less than "
-                        + (Duration.between(start(snapshot), now).toHours() + 1) + " h old, with "
-                        + snapshot.getStatus().indices() + " indices"
-                        + (Conditions.find(snapshot, "Trusted").isPresent() ? ". It is in doubt" : ""))
-                .orElse("No Snapshot of this cluster has succeeded, so there may be no snapshot");
-    }
-
-    private static Instant start(Snapshot snapshot) {
-        return Timestamps.parse(snapshot.getStatus().startedAt()).orElse(Instant.EPOCH);
+        RecoveryPoint point = found.get();
+        boolean isInDoubt = repositories.stream()
+                .filter(repository -> repository.getMetadata().getName().equals(point.repository()))
+                .anyMatch(repository ->
+                        Doubt.in(repository).filter(Doubt::awaitsReading).isPresent());
+        String recovery = "A recovery from SnapshotRepository " + point.repository();
+        String result =
+                switch (point.outcome()) {
+                    case Restores -> recovery + " would take snapshot " + point.snapshot() + " of " + point.startedAt();
+                    case Stops -> recovery + " would stop and wait for you";
+                    case StartsEmpty -> recovery + " would find no snapshot";
+                    case Unknown -> "The result of a recovery is not known: " + point.message();
+                };
+        return result
+                + (point.missing() == null ? "" : ". Some data would be missing")
+                + (isInDoubt ? ". The snapshots are in doubt" : "")
+                + ". See status.recoveryPoint";
     }
 }

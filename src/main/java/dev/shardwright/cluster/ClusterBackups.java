@@ -3,7 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus;
-import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
@@ -28,13 +28,15 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
         List<SnapshotRepository> repositories = references.repositories(cluster);
         Optional<String> uuid = result.plan().bootstrap().uuid();
         if (!result.awaitsData()) {
+            Optional<RecoveryPoint> point = new ClusterRecoveryPoint(
+                            Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers())
+                    .among(repositories);
             return new StatusAdditions(
                     AwaitedData.recorded(cluster),
+                    point,
                     Optional.empty(),
-                    BackupAdvice.of(cluster, uuid, repositories),
-                    result.hasLostMasters()
-                            ? Optional.of(BackupAdvice.newest(repositories, snapshots(cluster), result.now()))
-                            : Optional.empty());
+                    BackupAdvice.of(cluster, uuid, repositories, point),
+                    result.hasLostMasters() ? Optional.of(BackupAdvice.newest(point, repositories)) : Optional.empty());
         }
         if (!result.plan().mayAct()) {
             return waiting("the recovery continues when the operator applies the spec", false);
@@ -70,10 +72,6 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
                         claim, Map.of(), Collections.singletonMap(AwaitedData.ANNOTATION, wanted ? "true" : null)));
     }
 
-    private List<Snapshot> snapshots(ElasticCluster cluster) {
-        return api.list(Snapshot.class, cluster.getMetadata().getNamespace());
-    }
-
     private static StatusAdditions waiting(String message, boolean isBlocked) {
         return report(new RecoveryStatus(RecoveryStatus.State.Waiting, null, message), isBlocked);
     }
@@ -81,6 +79,7 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
     private static StatusAdditions report(RecoveryStatus status, boolean isBlocked) {
         return new StatusAdditions(
                 Optional.of(status),
+                Optional.empty(),
                 isBlocked
                         ? Optional.of(
                                 new Problem(ConditionReason.RecoveryBlocked, "spec.restoreFrom: " + status.message()))

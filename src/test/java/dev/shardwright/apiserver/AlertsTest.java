@@ -30,6 +30,7 @@ class AlertsTest {
     /** A cluster without problems. A value for each minute: 1x600 is 1 for ten hours. */
     private static final Map<String, String> HEALTHY = Map.ofEntries(
             Map.entry("shardwright_leader{}", "1x600"),
+            Map.entry("shardwright_recovery_point_action_needed" + CLUSTER, "0x600"),
             Map.entry("shardwright_api_keys_overdue" + CLUSTER, "0x600"),
             Map.entry(condition("ElasticCluster", "Ready", "True", "AllNodesReady"), "1x600"),
             Map.entry(condition("ElasticCluster", "Stalled", "False", "NoActionNeeded"), "1x600"),
@@ -208,6 +209,7 @@ class AlertsTest {
                 2,
                 "BackupInDoubt critical",
                 Map.of("shardwright_snapshot_repository_in_doubt{namespace='prod',name='backups'}", "1x60"));
+        fault(31, "RecoveryAtRisk warning", Map.of("shardwright_recovery_point_action_needed" + CLUSTER, "1x60"));
         fault(11, "OperatorStuck warning", Map.of(condition("Kibana", "Stalled", "True", "SecretMissing"), "1x60"));
         fault(
                 125,
@@ -248,6 +250,16 @@ class AlertsTest {
         Map<String, String> ended = new TreeMap<>(HEALTHY);
         ended.put("shardwright_api_keys_overdue" + CLUSTER, "1x20 0x9");
         expect(test("ended", ended), 21, List.of());
+        run();
+    }
+
+    @Test
+    void twoFailedChecksOfTheRecoveryPointFireNoAlert() throws IOException, InterruptedException {
+        Map<String, String> brief = new TreeMap<>(HEALTHY);
+        brief.put("shardwright_recovery_point_action_needed" + CLUSTER, "1x22 0x20");
+        ObjectNode test = test("brief", brief);
+        expect(test, 22, List.of());
+        expect(test, 35, List.of());
         run();
     }
 

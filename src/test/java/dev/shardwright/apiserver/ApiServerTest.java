@@ -93,7 +93,8 @@ class ApiServerTest {
         assertThat(server.kubectl("get", "esc", "-n", namespace).output())
                 .containsPattern("NAME +READY +HEALTH +NODES +VERSION +AGE\n");
         assertThat(server.kubectl("get", "esc", "-n", namespace, "-o", "wide").output())
-                .containsPattern("NAME +READY +HEALTH +NODES +VERSION +AGE +UUID +WAITING FOR\n");
+                .containsPattern(
+                        "NAME +READY +HEALTH +NODES +VERSION +AGE +UUID +RECOVERY +SNAPSHOT +SNAPSHOT AGE +MISSING +WAITING FOR\n");
     }
 
     @Test

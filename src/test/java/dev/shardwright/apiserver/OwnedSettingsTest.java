@@ -292,6 +292,7 @@ class OwnedSettingsTest extends OperatorTest {
                     s.conditions(),
                     null,
                     null,
+                    null,
                     null));
             return c;
         });

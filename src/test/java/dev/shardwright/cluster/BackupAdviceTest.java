@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -35,16 +36,43 @@ class BackupAdviceTest {
         assertThat(BackupAdvice.of(
                                 Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: backups}, snapshot: old}\n"),
                                 Optional.of(Fixtures.UUID),
-                                List.of(repository("backups", false, "")))
+                                List.of(repository("backups", false, "")),
+                                point("action: add orders"))
                         .orElseThrow())
                 .startsWith("remove spec.restoreFrom.snapshot");
+    }
+
+    @Test
+    void recoveryPointRecommendsAnAction() {
+        assertThat(BackupAdvice.of(Fixtures.cluster(), Optional.empty(), List.of(), point("action: add orders")))
+                .contains("add orders");
+    }
+
+    @Test
+    void lostMastersAreReportedWithTheRecoveryPoint() {
+        assertThat(BackupAdvice.newest(
+                        point(
+                                "outcome: Restores, snapshot: s7, startedAt: '2026-05-01T02:00:00Z', missing: {count: 1}"),
+                        List.of(repository("backups", false, IN_DOUBT))))
+                .contains("s7 of 2026-05-01T02:00:00Z", "would be missing", "in doubt");
+        assertThat(BackupAdvice.newest(point("outcome: Stops"), List.of(repository("other", false, IN_DOUBT))))
+                .contains("would stop")
+                .doesNotContain("in doubt");
+        assertThat(BackupAdvice.newest(Optional.empty(), List.of())).startsWith("There is no snapshot");
+        assertThat(BackupAdvice.newest(Optional.empty(), List.of(repository("old", true, ""))))
+                .startsWith("No snapshot is known");
+    }
+
+    private static Optional<RecoveryPoint> point(String fields) {
+        return Optional.of(Serialization.unmarshal("---\n{repository: backups, " + fields + "}", RecoveryPoint.class));
     }
 
     private static String advice(String restoreFrom, SnapshotRepository... repositories) {
         return BackupAdvice.of(
                         Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: " + restoreFrom + "}}\n"),
                         Optional.of(Fixtures.UUID),
-                        List.of(repositories))
+                        List.of(repositories),
+                        Optional.empty())
                 .orElse("");
     }
 

@@ -150,6 +150,7 @@ public final class Fixtures {
                 List.of(),
                 null,
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -175,6 +176,7 @@ public final class Fixtures {
                 List.of(),
                 null,
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -195,6 +197,7 @@ public final class Fixtures {
                 sizes,
                 s.certificates(),
                 s.conditions(),
+                null,
                 null,
                 null,
                 null));

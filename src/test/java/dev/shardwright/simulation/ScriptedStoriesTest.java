@@ -115,6 +115,7 @@ class ScriptedStoriesTest {
                         s.conditions(),
                         null,
                         null,
+                        null,
                         null)));
         return copy;
     }

@@ -5,6 +5,7 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -108,6 +109,17 @@ public record ReconcileResult(
     /** Whether the Services have no endpoints, because the data of spec.restoreFrom is not back. */
     public boolean awaitsData() {
         return AwaitedData.isMissing(cluster, seen, plan.bootstrap());
+    }
+
+    /** The UUID of the cluster, or the last known one. */
+    public Optional<String> uuid() {
+        return plan.bootstrap().uuid().or(() -> Optional.ofNullable(cluster.getStatus())
+                .map(ElasticClusterStatus::clusterUUID));
+    }
+
+    /** Whether Elasticsearch answers, or did so a moment ago. */
+    public boolean answers() {
+        return facts().isPresent();
     }
 
     /** Whether all nodes are in the cluster, and none must be restarted. */

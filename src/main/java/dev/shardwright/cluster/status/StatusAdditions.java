@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.Optional;
 
@@ -9,18 +10,19 @@ import java.util.Optional;
  *
  * @param problem why the recovery needs a user
  * @param advice what a user should do, although nothing is blocked
- * @param newest a sentence about the newest snapshot, if the master nodes are lost
+ * @param newest a sentence about the recovery point, if the master nodes are lost
  */
 public record StatusAdditions(
         Optional<RecoveryStatus> recovery,
+        Optional<RecoveryPoint> recoveryPoint,
         Optional<Problem> problem,
         Optional<String> advice,
         Optional<String> newest) {
-    public static final StatusAdditions NONE =
-            new StatusAdditions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    public static final StatusAdditions NONE = new StatusAdditions(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     public StatusAdditions orAdvice(Optional<String> other) {
-        return new StatusAdditions(recovery, problem, advice.or(() -> other), newest);
+        return new StatusAdditions(recovery, recoveryPoint, problem, advice.or(() -> other), newest);
     }
 
     String progress() {

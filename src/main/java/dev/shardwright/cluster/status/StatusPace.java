@@ -49,6 +49,11 @@ public final class StatusPace {
                 status.bootstrap(),
                 status.lastRestart(),
                 status.recovery() == null ? null : status.recovery().state(),
+                status.recoveryPoint() == null
+                        ? null
+                        : Arrays.<Object>asList(
+                                status.recoveryPoint().outcome(),
+                                status.recoveryPoint().snapshot()),
                 status.trials().stream()
                         .filter(trial -> trial.state() == TrialStatus.State.Skipped)
                         .toList(),

@@ -57,11 +57,7 @@ public final class StatusReport {
                 lowestVersion(facts)
                         .or(() -> before.map(ElasticClusterStatus::version))
                         .orElse(null),
-                report.plan()
-                        .bootstrap()
-                        .uuid()
-                        .or(() -> before.map(ElasticClusterStatus::clusterUUID))
-                        .orElse(null),
+                report.uuid().orElse(null),
                 report.members() + "/" + report.wanted(),
                 waitingFor(report, plan, stalled).orElse(null),
                 bootstrap(report, before.map(ElasticClusterStatus::bootstrap)),
@@ -73,7 +69,8 @@ public final class StatusReport {
                 LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
                         .orElse(null),
                 report.plan().snapshots().since().map(Timestamps::text).orElse(null),
-                report.additions().recovery().orElse(null));
+                report.additions().recovery().orElse(null),
+                report.additions().recoveryPoint().orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */

@@ -8,6 +8,7 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.snapshot.RecoveryPoint;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -37,6 +38,7 @@ final class ResourceMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceMetrics.class);
 
     private static final String SCHEDULE = "shardwright_snapshot_schedule_";
+    private static final String POINT = "shardwright_recovery_point_";
     private static final String CONTENT = "shardwright_cluster_content_";
     private static final String USER = "shardwright_elastic_user_";
 
@@ -86,6 +88,36 @@ final class ResourceMetrics {
                     "The lowest Elasticsearch version of the nodes in a cluster.",
                     ElasticCluster.class,
                     ResourceMetrics::version),
+            new Metric<>(
+                    POINT + "outcome",
+                    "1 for what a recovery would do if an ElasticCluster were lost now.",
+                    ElasticCluster.class,
+                    cluster -> point(cluster)
+                            .map(point -> new Sample(
+                                    names(cluster) + ","
+                                            + labels("outcome", point.outcome().name()),
+                                    1))),
+            new Metric<>(
+                    POINT + "timestamp_seconds",
+                    "When the snapshot began that a recovery would take, in seconds since 1970.",
+                    ElasticCluster.class,
+                    cluster -> restoringPoint(cluster)
+                            .flatMap(point -> Timestamps.parse(point.startedAt()).stream())
+                            .map(start -> new Sample(names(cluster), start.getEpochSecond()))),
+            new Metric<>(
+                    POINT + "missing",
+                    "Indices, data streams and features that this snapshot lacks, although nobody has excluded them.",
+                    ElasticCluster.class,
+                    cluster -> restoringPoint(cluster)
+                            .map(point -> point.missing() == null
+                                    ? 0
+                                    : point.missing().count())
+                            .map(count -> new Sample(names(cluster), count))),
+            new Metric<>(
+                    POINT + "action_needed",
+                    "1 if the recovery point of an ElasticCluster recommends an action, otherwise 0.",
+                    ElasticCluster.class,
+                    cluster -> point(cluster).map(point -> new Sample(names(cluster), point.action() == null ? 0 : 1))),
             new Metric<>(
                     SCHEDULE + "kept",
                     "Snapshots of a SnapshotSchedule that succeeded, are kept, and are not in doubt.",
@@ -247,6 +279,17 @@ final class ResourceMetrics {
                         names(cluster) + ","
                                 + labels("cluster_uuid", status.clusterUUID(), "version", status.version()),
                         1));
+    }
+
+    private static Stream<RecoveryPoint> point(ElasticCluster cluster) {
+        return status(cluster)
+                .map(ElasticClusterStatus::recoveryPoint)
+                .filter(point -> point != null && point.outcome() != null);
+    }
+
+    /** With any other outcome, a count of 0 would claim that nothing is missing. */
+    private static Stream<RecoveryPoint> restoringPoint(ElasticCluster cluster) {
+        return point(cluster).filter(point -> point.outcome() == RecoveryPoint.Outcome.Restores);
     }
 
     private static Stream<Sample> latest(

@@ -87,6 +87,7 @@ class StatusGateTest {
                 List.of(),
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -163,6 +164,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 List.of(condition),
+                null,
                 null,
                 null,
                 null);

@@ -50,6 +50,17 @@ class MetricsEndpointTest {
     }
 
     @Test
+    void recoveryPointHasNoNamesOfSnapshotsOrIndices() {
+        String cluster = "{namespace=\"prod\",cluster=\"search\"";
+        assertThat(text.lines().filter(line -> line.startsWith("shardwright_recovery_point_")))
+                .containsExactly(
+                        "shardwright_recovery_point_outcome" + cluster + ",outcome=\"Restores\"} 1",
+                        "shardwright_recovery_point_timestamp_seconds" + cluster + "} 1809172800",
+                        "shardwright_recovery_point_missing" + cluster + "} 23",
+                        "shardwright_recovery_point_action_needed" + cluster + "} 1");
+    }
+
+    @Test
     void keysThatHaveNotEndedAreReportedForClustersThatExist() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_api_keys_overdue")))
                 .containsExactly("shardwright_api_keys_overdue{namespace=\"prod\",cluster=\"search\"} 1");

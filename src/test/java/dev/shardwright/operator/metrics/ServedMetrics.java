@@ -40,6 +40,7 @@ final class ServedMetrics implements AutoCloseable {
             status:
               version: 9.5.3
               clusterUUID: pV0f5hJzQ1mXk3bA9tWcUg
+              recoveryPoint: {outcome: Restores, startedAt: "2027-05-01T12:00:00Z", missing: {count: 23, names: [orders]}, action: add them}
               plan:
               - {node: search-hot-0, intent: Keep, state: Member}
               - {node: search-hot-1, intent: Restart, state: Member, blockedBy: ClusterNotHealthy}
@@ -56,6 +57,7 @@ final class ServedMetrics implements AutoCloseable {
             metadata: {namespace: test, name: edited}
             spec: {version: 9.5.3}
             status:
+              recoveryPoint: {startedAt: once}
               plan: [{intent: Keep}]
               autoscaling: [{pool: hot}]
               certificates: [{name: http, notAfter: soon}]

@@ -115,6 +115,7 @@ class PoolSizesTest {
                 s.conditions(),
                 null,
                 null,
+                null,
                 null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);
