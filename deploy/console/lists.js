@@ -1,7 +1,7 @@
 // The views that list resources.
 import {h} from './dom.js';
 import {Failure, KINDS, events, lists} from './kubernetes.js';
-import {address, applied, badge, clusterOf, health, link, nodes, progress, refusals, section, stateOf, step, table, tally, title} from './parts.js';
+import {address, applied, badge, clusterOf, health, link, nodes, progress, recovery, refusals, section, stateOf, step, table, tally, title} from './parts.js';
 import {now, sorted} from './state.js';
 import {ago, number} from './text.js';
 import {timeline} from './timeline.js';
@@ -21,7 +21,7 @@ const NOTHING = 'There are none here. For another namespace, use the field at th
 export async function clusters() {
     const {elasticclusters, snapshotrepositories, snapshotschedules, refused} =
         await visible('elasticclusters', 'snapshotrepositories', 'snapshotschedules');
-    const last = (cluster, field) => !refused.length && lastRun(schedulesOf(cluster, snapshotschedules, snapshotrepositories), field);
+    const proof = cluster => !refused.length && lastProof(schedulesOf(cluster, snapshotschedules, snapshotrepositories));
     return [
         h('h1', {}, 'Clusters'),
         tally(elasticclusters),
@@ -32,8 +32,8 @@ export async function clusters() {
             Health: health,
             Nodes: nodes,
             Version: ({status}) => status?.version,
-            'Last backup': cluster => last(cluster, 'lastSuccess') ?? h('span', {class: 'muted'}, 'no schedule'),
-            'Restore proven': cluster => last(cluster, 'lastProof'),
+            'Recovery point': recovery,
+            'Restore proven': cluster => proof(cluster) ?? h('span', {class: 'muted'}, 'no schedule'),
             'What happens': cluster => text(now(cluster)),
         }, 'There is no cluster here. To create one: kubectl apply -f samples/quickstart.yaml'),
     ];
@@ -48,10 +48,10 @@ export function schedulesOf({metadata}, schedules, repositories) {
 
 const isInDoubt = ({status}) => status?.inDoubt > 0 && status.inDoubt === status.kept;
 
-function lastRun(schedules, field) {
+function lastProof(schedules) {
     const trusted = schedules.filter(schedule => !isInDoubt(schedule));
     if (schedules.length && !trusted.length) return badge('bad', 'in doubt');
-    const times = trusted.map(({status}) => status?.[field]?.at).filter(Boolean).sort();
+    const times = trusted.map(({status}) => status?.lastProof?.at).filter(Boolean).sort();
     return schedules.length ? ago(times.at(-1)) ?? badge('warn', 'never') : undefined;
 }
 

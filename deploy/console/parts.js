@@ -2,7 +2,7 @@
 import {h, icon} from './dom.js';
 import {KINDS, scope} from './kubernetes.js';
 import {STATES, nodeTone, state} from './state.js';
-import {number} from './text.js';
+import {ago, number, words} from './text.js';
 
 const PLURALS = Object.fromEntries(Object.entries(KINDS).map(([plural, kind]) => [kind, plural]));
 const MOST_NODES = 24;
@@ -34,6 +34,14 @@ export const health = cluster => {
     const value = cluster.status?.health ?? 'unknown';
     return h('span', {class: `health ${value}`}, value);
 };
+
+/** The age of the snapshot that a recovery of a cluster would take, or why there is none. */
+export function recovery({spec, status}) {
+    const {outcome, startedAt, missing, action} = status?.recoveryPoint ?? {};
+    if (!outcome) return undefined;
+    if (outcome !== 'Restores') return badge(action ? 'warn' : 'unknown', words(outcome));
+    return [ago(startedAt), missing && h('div', {}, badge('warn', `${number(missing.count)} missing`)), !spec.restoreFrom && h('div', {class: 'muted'}, 'needs restoreFrom')];
+}
 
 /** How many nodes are ready, and a square for each. */
 export function nodes({status}) {

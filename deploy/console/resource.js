@@ -149,6 +149,7 @@ const PARTS = {
         return {
             main: planOf(cluster, pods, claims),
             aside: [
+                recoveryPoint(cluster),
                 section('Backups', schedules.length ? schedules.map(({metadata, status}) => facts({
                     Schedule: link('SnapshotSchedule', namespace, metadata.name),
                     'Last backup': ago(status?.lastSuccess?.at) ?? badge('warn', 'never'),
@@ -181,6 +182,24 @@ const PARTS = {
         h('li', {}, h('span', {}, role), status?.missingRoles?.includes(role) && badge('bad', 'missing')))))}),
     Snapshot: ({status}) => ({main: findings('Shards that failed', status?.failures?.map(({index, shard, reason}) => `${index}, shard ${shard}: ${reason}`))}),
 };
+
+function recoveryPoint({status, metadata}) {
+    const point = status?.recoveryPoint;
+    return point?.outcome && section('Recovery point',
+        facts({
+            'After a loss': point.action ? badge('warn', words(point.outcome)) : words(point.outcome),
+            Repository: link('SnapshotRepository', metadata.namespace, point.repository),
+            Snapshot: point.snapshot && [point.snapshot, ', ', ago(point.startedAt)],
+            Missing: listed(point.missing),
+            Excluded: listed(point.excluded),
+            'Newer than the snapshot': listed(point.newer),
+            'Unreadable snapshots': listed(point.unreadable),
+        }),
+        point.message && h('p', {class: 'muted'}, point.message),
+        toDo(point.action));
+}
+
+const listed = ({count, names = []} = {}) => names.join(', ') + (count > names.length ? ` and ${number(count - names.length)} more` : '');
 
 const findings = (heading, lines) => lines?.length > 0 && section(heading, h('ul', {}, lines.map(line => h('li', {}, line))));
 

@@ -15,6 +15,7 @@ apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata: {name: search, namespace: shop}
 spec:
+  restoreFrom: {repositoryRef: {name: backups}}
   auth: {grants: [{namespace: payments, roles: [order-reader]}]}
   version: 9.5.3
   nodePools:
@@ -26,6 +27,12 @@ status:
   nodes: 6/6
   version: 9.5.1
   clusterUUID: pV0f5hJzQ1mXk3bA9tWcUg
+  recoveryPoint:
+    repository: backups
+    outcome: Restores
+    snapshot: hourly-20260312-0900
+    startedAt: "2026-03-12T09:00:00Z"
+    excluded: {count: 1, names: [cache]}
   waitingFor: "ClusterNotHealthy: search-data-0 waits for orders-2026.03[2], orders-2026.03[5] to recover"
   conditions:
   - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-03-12T09:38:50Z", message: "all 6 nodes are in the cluster; yellow: all data is available, but 2 shard copies are still starting"}
@@ -68,12 +75,20 @@ apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata: {name: logs, namespace: logging}
 spec:
+  restoreFrom: {repositoryRef: {name: archive}}
   version: 9.5.3
   nodePools:
   - {name: master, replicas: 3, roles: [master], storage: {size: 10Gi}}
   - {name: hot, replicas: 4, roles: [data_hot, data_content, ingest], storage: {size: 1Ti}}
   - {name: warm, replicas: 2, roles: [data_warm], storage: {size: 4Ti}}
 status:
+  recoveryPoint:
+    repository: archive
+    outcome: Restores
+    snapshot: nightly-20260312-0100
+    startedAt: "2026-03-12T01:00:00Z"
+    missing: {count: 23, names: [data stream traces, feature security]}
+    action: add the missing data to a SnapshotSchedule
   observedGeneration: 1
   health: green
   nodes: 9/9
@@ -141,6 +156,7 @@ spec:
   version: 8.19.21
   nodePools: [{name: node, replicas: 5, roles: [master, data, ingest], storage: {size: 200Gi}}]
 status:
+  recoveryPoint: {repository: backups, outcome: Restores, snapshot: nightly-20260312-0300, startedAt: "2026-03-12T03:00:00Z"}
   observedGeneration: 1
   health: green
   nodes: 5/5

@@ -110,6 +110,39 @@ class KubectlPluginTest {
     }
 
     @Test
+    void whyAndStatusShowWhatALossWouldCost() {
+        String start = Instant.now()
+                .minus(Duration.ofDays(10))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
+        cluster("saved", """
+                recoveryPoint:
+                  repository: backups
+                  outcome: Restores
+                  snapshot: nightly-7
+                  startedAt: "%s"
+                  missing: {count: 23, names: [orders, feature security]}
+                  excluded: {count: 1, names: ["a|b\\ncondition|c"]}
+                  message: some data would not come back
+                  action: add it to a schedule
+                """.formatted(start));
+        cluster("unread", "recoveryPoint: {repository: backups, outcome: Unknown}\n");
+
+        assertThat(plugin("why", "saved").output()).endsWith("""
+
+                Recovery after a loss, from SnapshotRepository backups: Restores
+                    some data would not come back
+                  Snapshot: nightly-7, 10 days old
+                  Missing: orders, feature security and 21 more
+                  Excluded: a|b
+                    condition|c
+                  What to do: add it to a schedule
+                """);
+        assertThat(plugin("status", "saved").output()).containsPattern("Restores +nightly-7 +10d +23");
+        assertThat(plugin("why", "unread").output()).endsWith("backups: Unknown\n");
+    }
+
+    @Test
     void whyShowsAdviceThatBlocksNothing() {
         cluster("advised", """
                 conditions:
