@@ -39,7 +39,7 @@ export const health = cluster => {
 export function recovery({spec, status}) {
     const {outcome, startedAt, missing, action} = status?.recoveryPoint ?? {};
     if (!outcome) return undefined;
-    if (outcome !== 'Restores') return badge(action ? 'warn' : 'unknown', words(outcome));
+    if (!startedAt) return badge(action ? 'warn' : 'unknown', words(outcome));
     return [ago(startedAt), missing && h('div', {}, badge('warn', `${number(missing.count)} missing`)), !spec.restoreFrom && h('div', {class: 'muted'}, 'needs restoreFrom')];
 }
 

@@ -4,7 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;

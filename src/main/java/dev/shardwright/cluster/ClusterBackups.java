@@ -3,7 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
@@ -28,12 +28,12 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
         List<SnapshotRepository> repositories = references.repositories(cluster);
         Optional<String> uuid = result.plan().bootstrap().uuid();
         if (!result.awaitsData()) {
-            Optional<RecoveryPoint> point = new ClusterRecoveryPoint(
-                            Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers())
-                    .among(repositories);
+            ClusterRecoveryPoint rule = new ClusterRecoveryPoint(
+                            Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
+ Optional<RecoveryPoint> point = rule.among(repositories);
             return new StatusAdditions(
                     AwaitedData.recorded(cluster),
-                    point,
+ point.map(rule::forStatus),
                     Optional.empty(),
                     BackupAdvice.of(cluster, uuid, repositories, point),
                     result.hasLostMasters() ? Optional.of(BackupAdvice.newest(point, repositories)) : Optional.empty());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RestoreFrom;
-import dev.shardwright.api.snapshot.RecoveryPoint;
-import dev.shardwright.api.snapshot.RecoveryPointBuilder;
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.RecoveryPointBuilder;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import dev.shardwright.cluster.RecoveryState;

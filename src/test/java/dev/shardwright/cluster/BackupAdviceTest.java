@@ -2,7 +2,7 @@ package dev.shardwright.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

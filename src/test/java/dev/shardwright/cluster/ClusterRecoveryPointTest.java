@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.RestoreFrom;
-import dev.shardwright.api.snapshot.RecoveryPoint;
-import dev.shardwright.api.snapshot.RecoveryPoint.Outcome;
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint.Outcome;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -94,6 +94,7 @@ class ClusterRecoveryPointTest {
                 repository("daily", false, NEW));
         assertThat(point.repository()).isEqualTo("daily");
         assertThat(point.message()).contains("starts empty until you add spec.restoreFrom");
+        assertThat(UNNAMED.forStatus(point).outcome()).isEqualTo(RecoveryPoint.Outcome.StartsEmpty);
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.time.Duration;
 import dev.shardwright.api.ElasticClusterStatus;
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.Snapshot;
 import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,7 @@
 package dev.shardwright.api.snapshot;
 
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;

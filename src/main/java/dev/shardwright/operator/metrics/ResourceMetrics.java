@@ -8,7 +8,7 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -287,9 +287,9 @@ final class ResourceMetrics {
                 .filter(point -> point != null && point.outcome() != null);
     }
 
-    /** With any other outcome, a count of 0 would claim that nothing is missing. */
+    /** Without a snapshot, a count of 0 would claim that nothing is missing. */
     private static Stream<RecoveryPoint> restoringPoint(ElasticCluster cluster) {
-        return point(cluster).filter(point -> point.outcome() == RecoveryPoint.Outcome.Restores);
+        return point(cluster).filter(point -> point.startedAt() != null);
     }
 
     private static Stream<Sample> latest(

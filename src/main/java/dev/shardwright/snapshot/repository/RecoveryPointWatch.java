@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -69,6 +69,8 @@ final class RecoveryPointWatch {
             failingSince = failingSince.or(() -> Optional.of(run.now()));
             Duration failing = Duration.between(failingSince.get(), run.now());
             if (failing.compareTo(PATIENCE) >= 0) {
+                // If the whole cluster is down, this ends the check, and the last point stays: it is needed most then.
+                cluster.ask(api -> api.repository(Registration.name(repository)));
                 write(run, report.unknown(e.getMessage(), last));
             }
             Duration pause = Collections.min(List.of(failing.plus(PAUSE), PATIENCE));

@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;

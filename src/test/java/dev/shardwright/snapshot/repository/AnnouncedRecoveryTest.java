@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import dev.shardwright.api.snapshot.RecoveryChoice;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;

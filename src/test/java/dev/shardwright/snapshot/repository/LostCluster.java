@@ -1,6 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.RestoreFrom;

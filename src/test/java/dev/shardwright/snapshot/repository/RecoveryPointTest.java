@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.cluster.RecoveryState;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -148,6 +148,17 @@ class RecoveryPointTest {
         world.silent = "";
         world.reconcileAfter(world.pause);
         assertThat(current().outcome()).isEqualTo(RecoveryPoint.Outcome.Restores);
+    }
+
+    @Test
+    void clusterThatIsDownKeepsItsLastPoint() {
+        FakeSnapshot run = run(0, ALL, "orders=5");
+        bucket.point("");
+        run(1, ALL, "orders=5");
+        world.silent = "repository";
+        world.refused = "listSnapshots";
+        IntStream.range(0, 20).forEach(minute -> world.reconcileAfter(Duration.ofMinutes(1)));
+        assertThat(current().snapshot()).isEqualTo(run.name);
     }
 
     @Test

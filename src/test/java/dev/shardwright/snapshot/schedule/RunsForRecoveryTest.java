@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import java.util.List;
-import dev.shardwright.api.snapshot.RecoveryPointBuilder;
+import dev.shardwright.api.RecoveryPointBuilder;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import org.junit.jupiter.api.Test;

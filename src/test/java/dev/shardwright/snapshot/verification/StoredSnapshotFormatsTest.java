@@ -101,7 +101,7 @@ class StoredSnapshotFormatsTest {
 
     @Test
     void scheduleInTheName() {
-        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home")))
+        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home").name()))
                 .contains("nightly");
     }
 

@@ -1,8 +1,7 @@
-package dev.shardwright.api.snapshot;
+package dev.shardwright.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.shardwright.api.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +17,8 @@ public record RecoveryPoint(
         String request,
 
         @JsonPropertyDescription("Restores: it would take the snapshot. Stops: it would wait for a user. StartsEmpty:"
-                + " the repository has no snapshot. Unknown: the repository or the cluster could not be read.")
+                + " the repository has no snapshot, or the cluster has no spec.restoreFrom."
+ + " Unknown: the repository or the cluster could not be read.")
         Outcome outcome,
 
         @JsonPropertyDescription("The snapshot that it would take, by its name in the repository.")
