@@ -51,4 +51,4 @@ spec:
       repositoryRef: {name: backups}
   drill:
     schedule: 0 5 * * 0
-    scratchIndices: {prefix: drill-}
+    scratchIndices: {}

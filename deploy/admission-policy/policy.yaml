@@ -9,11 +9,14 @@ spec:
       - apiGroups: [shardwright.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [elasticclusters, elasticusers, kibanas, snapshotrepositories, restores, migrations, indexlifecycles, clustercontents]
+        resources: [elasticclusters, elasticusers, kibanas, snapshotrepositories, restores, migrations, indexlifecycles, clustercontents, snapshotschedules]
   # Labels, finalizers and the status are not checked.
   matchConditions:
     - name: spec-changes
       expression: request.operation == 'CREATE' || object.spec != oldObject.spec
+    # A schedule copies documents inside the cluster only with this kind of drill.
+    - name: gives-access
+      expression: request.resource.resource != 'snapshotschedules' || (has(object.spec.drill) && has(object.spec.drill.scratchIndices))
   validations:
     - expression: authorizer.group('').resource('secrets').namespace(request.namespace).check('get').allowed()
       reason: Forbidden

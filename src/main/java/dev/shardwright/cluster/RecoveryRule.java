@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The next step of a cluster that waits for the data of spec.restoreFrom. It has no side effects.
@@ -213,13 +212,7 @@ record RecoveryRule(
                 .clusterRef(new ClusterRef(cluster.getMetadata().getName()))
                 .repositoryRef(from.repositoryRef())
                 .snapshot(choice.snapshot())
-                .indices(
-                        choice.leftOut().isEmpty()
-                                ? List.of()
-                                : Stream.concat(
-                                                Stream.of("*", ".*"),
-                                                choice.leftOut().stream().map("-"::concat))
-                                        .toList())
+                .indices(RestoreSpec.EVERYTHING)
                 .includeGlobalState(choice.globalState())
                 .featureStates(choice.featureStates().stream()
                         .filter(feature -> from.restoresFeature(feature, isCopy))

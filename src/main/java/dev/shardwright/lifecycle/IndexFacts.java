@@ -64,7 +64,7 @@ record IndexFacts(
     static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec, RolloverTimes times) {
         IndexList all = cluster.require(api -> api.listIndices());
         List<DataStreamInfo> streams = cluster.ask(api -> api.dataStreams());
-        Selection selection = Selection.of(TestCopies.withoutProofs(spec.indices()), all, streams, true);
+        Selection selection = Selection.of(TestCopies.excludedFrom(spec.indices()), all, streams, true);
         Predicate<String> ofUsers =
                 name -> !name.startsWith(".") || stream(name, streams).isPresent();
         List<IndexDetails> chosen = selection.indices().stream()

@@ -7,12 +7,12 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
+import dev.shardwright.elasticsearch.selection.NoUserData;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
@@ -52,7 +52,7 @@ record ProofRule(Restore restore) {
 
     /** The name of the copy depends on the UUID of the index, so the proof is for this index only. */
     private static RestoreSpec spec(Restore restore, Step deletion) {
-        String copy = TestCopies.PROOF
+        String copy = NoUserData.PROOF
                 + Digest.shortOf(List.of(
                         restore.getMetadata().getName(), deletion.index().uuid()));
         return RestoreSpecBuilder.builder()

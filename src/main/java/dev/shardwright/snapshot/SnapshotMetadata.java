@@ -25,10 +25,7 @@ public final class SnapshotMetadata {
     /** The indices whose names do not show to which data stream they belong. */
     public static final String MEMBERS = Names.GROUP + "/members";
 
-    /**
-     * Identifies spec.indices. It begins with * for the whole cluster. A schedule that excludes the copies of its drills
-     * writes the value for its template into an annotation of this name.
-     */
+    /** Identifies spec.indices. It begins with * for the whole cluster. */
     public static final String SELECTION = Names.GROUP + "/selection";
 
     /** Is "true" if spec.indices selects the whole cluster except some indices. Releases up to 04fea0f7 did not write it. */
@@ -39,6 +36,12 @@ public final class SnapshotMetadata {
 
     /** The numbers of its documents: see CarriedCounts. */
     public static final String COUNTS = Names.GROUP + "/counts";
+
+    /** What it has although spec.indices does not name it: see {@link HiddenData}. */
+    public static final String HIDDEN = Names.GROUP + "/hidden";
+
+    /** The limit of Elasticsearch for all metadata. */
+    public static final int MOST_BYTES = 1024;
 
     /** The name of a run, and the beginning of its UID. */
     private static final Pattern OF_SCHEDULE = Pattern.compile("(.+)-[0-9]{8}-[0-9]{6}-[0-9a-f]{8}");

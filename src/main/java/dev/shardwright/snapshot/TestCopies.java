@@ -3,14 +3,13 @@ package dev.shardwright.snapshot;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.NoUserData;
+import dev.shardwright.kubernetes.Digest;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Drills and proofs restore indices only to count them. Their Restores delete these copies, whatever the result. */
 public final class TestCopies {
-    /** The beginning of the name of the copy that an IndexLifecycle restores before it deletes an index. */
-    public static final String PROOF = "shardwright-proof-";
-
     private TestCopies() {}
 
     public static boolean areMadeBy(Restore restore) {
@@ -23,14 +22,20 @@ public final class TestCopies {
 
     /** Whether a Restore names its indices as a proof does. That alone never allows their deletion. */
     public static boolean haveNamesOfProof(Restore restore) {
-        return isRenamed(restore) && restore.getSpec().rename().replacement().startsWith(PROOF);
+        return isRenamed(restore) && restore.getSpec().rename().replacement().startsWith(NoUserData.PROOF);
     }
 
-    /** The selection of a user, without the copies of proofs. */
-    public static Expressions withoutProofs(List<String> indices) {
-        return new Expressions(
-                Stream.concat(indices.isEmpty() ? Stream.of("*") : indices.stream(), Stream.of("-" + PROOF + "*"))
-                        .toList());
+    /** The beginning of the names of a drill's copies. It has no text of a user, because a role could match that. */
+    public static String ofDrill(String prefix) {
+        return NoUserData.DRILL + Digest.shortOf(prefix) + "-";
+    }
+
+    /** The selection of a user, without the copies. */
+    public static Expressions excludedFrom(List<String> indices) {
+        return new Expressions(Stream.concat(
+                        indices.isEmpty() ? Stream.of("*") : indices.stream(),
+                        Stream.of("-" + NoUserData.PROOF + "*", "-" + NoUserData.DRILL + "*"))
+                .toList());
     }
 
     private static boolean isRenamed(Restore restore) {

@@ -21,8 +21,7 @@ class EveryKindTest {
 
     /** Why a user who cannot read Secrets may create these. */
     private static final Map<String, String> WITHOUT_ADMISSION_POLICY = Map.of(
-            "Snapshot", "it names no Secret and no address, and writes only to a SnapshotRepository that exists",
-            "SnapshotSchedule", "it names no Secret and no address, and uses only a SnapshotRepository that exists");
+            "Snapshot", "it names no Secret and no address, and writes only to a SnapshotRepository that exists");
 
     static List<Names> kinds() throws IOException {
         List<Names> kinds = new ArrayList<>();

@@ -176,7 +176,7 @@ class RightsTest extends OperatorTest {
                 "-n",
                 namespace,
                 "--verb=*",
-                "--resource=snapshotrepositories.shardwright.dev");
+                "--resource=snapshotrepositories.shardwright.dev,snapshotschedules.shardwright.dev");
         kubectl(
                 "create",
                 "rolebinding",
@@ -196,6 +196,17 @@ class RightsTest extends OperatorTest {
                             () -> intern.resource(repository.formatted("r" + tried[0]++, namespace))
                                     .create())
                     .hasMessageContaining("only users who may get Secrets there can create or change it"));
+            String schedule = """
+                    apiVersion: shardwright.dev/v1alpha1
+                    kind: SnapshotSchedule
+                    metadata: {name: %s, namespace: %s}
+                    spec: {schedule: 0 2 * * *, template: {spec: {repositoryRef: {name: before}}}, %s}
+                    """;
+            intern.resource(schedule.formatted("plain", namespace, "")).create();
+            assertThatThrownBy(() -> intern.resource(schedule.formatted(
+                                    "drilled", namespace, "drill: {schedule: 0 5 * * *, scratchIndices: {}}"))
+                            .create())
+                    .hasMessageContaining("only users who may get Secrets");
             // The operator still reconciles existing resources. Users who can read Secrets are not affected.
             create("es", SMALL);
             patiently()

@@ -15,6 +15,7 @@ import dev.shardwright.apiserver.AuditLog.Call;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -263,11 +264,14 @@ class ScheduleApiServerTest extends OperatorTest {
         triggerReconcile();
         String name = drill();
         patiently().until(() -> get(Restore.class, name) != null);
-        assertThat(get(Restore.class, name).getSpec().rename().replacement()).isEqualTo("drill-$1");
+        assertThat(get(Restore.class, name).getSpec().rename().replacement())
+                .isEqualTo(TestCopies.ofDrill("drill-") + "$1");
 
         patiently().until(() -> name.equals(status().clearedDrill()));
         assertThat(search.restored()).containsOnlyKeys("drill-orders");
-        assertThat(search.changes()).filteredOn(c -> c.startsWith("DELETE")).containsExactly("DELETE /drill-logs");
+        assertThat(search.changes())
+                .filteredOn(c -> c.startsWith("DELETE"))
+                .containsExactly("DELETE /" + TestCopies.ofDrill("drill-") + "logs");
         assertThat(status().lastProof().name()).isEqualTo(name);
     }
 

@@ -79,6 +79,16 @@ class RecoveryRuleTest {
     }
 
     @Test
+    void restoreAsksForAllDataWhateverAnEarlierChoiceLeftOut() {
+        assertThat(next(repository(false, "ClusterRestoring", FOUND + ", leftOut: [audit]"))
+                        .create()
+                        .orElseThrow()
+                        .getSpec()
+                        .indices())
+                .containsExactly("*", ".*");
+    }
+
+    @Test
     void resultHasOnlyTheNoteAboutTheRestoredSnapshot() {
         SnapshotRepository first =
                 repository(false, "ClusterRestoring", "snapshots: 2, snapshot: old, message: of old");

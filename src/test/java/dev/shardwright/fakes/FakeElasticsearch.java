@@ -750,6 +750,7 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<Deletion>> deleteDataStream(String name) {
         change("deletes data stream " + name);
+        streams.stream().filter(s -> s.name().equals(name)).forEach(s -> s.all().forEach(indices::remove));
         return accepted(streams.removeIf(s -> s.name().equals(name)) ? Deletion.DELETED : Deletion.NOTHING_THERE);
     }
 

@@ -37,6 +37,7 @@ class ExternalDrillTest {
         offsite.resources().awaitByWatch(Restore.class, drill, Restore::hasFinished, MinioBackups.SOON);
 
         assertThat(offsite.resources().state(Restore.class, drill, "Succeeded")).contains("Verified: 100 documents");
-        assertThat(offsite.api().get("/_cat/indices/drill-*?format=json")).isEmpty();
+        assertThat(offsite.api().get("/_cat/indices/shardwright-drill-*?format=json"))
+                .isEmpty();
     }
 }

@@ -22,7 +22,8 @@ class InterruptedDrillTest {
         MinioBackups backups = MinioBackups.in(namespaces.open("interrupted"), "max_restore_bytes_per_sec: 2kb");
         backups.slowIndex("logs");
         backups.schedule("backups", "drill: {schedule: '* * * * *', scratchIndices: {}}");
-        backups.await("a drill", () -> backups.indices().contains("drill-logs"));
+        backups.await("a drill", () -> backups.indices().stream()
+                .anyMatch(index -> index.matches("shardwright-drill-.*-logs")));
         backups.schedule("backups", "");
 
         backups.cluster().deletePod("single-node-0");

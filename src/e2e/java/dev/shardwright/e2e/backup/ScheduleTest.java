@@ -130,7 +130,8 @@ class ScheduleTest {
                                 : status().lastFailedDrill().message())
                 .as("the last failed drill")
                 .matches("|skipped: there is no successful snapshot");
-        Waiting.until("no scratch index left", SOON, this::state, () -> api.get("/_cat/indices/rehearsal-*?format=json")
+        Waiting.until("no scratch index left", SOON, this::state, () -> api.get(
+                        "/_cat/indices/shardwright-drill-*?format=json")
                 .isEmpty());
     }
 

@@ -36,7 +36,7 @@ final class Backups {
     }
 
     static boolean isCopy(String index) {
-        return index.matches("(drill-|shardwright-proof-|copy).*");
+        return index.matches("(drill-|shardwright-drill-|shardwright-proof-|copy).*");
     }
 
     /** Adds an index for the lifecycle, and one that never changes: its files are in each later snapshot. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Reads all documents of an index or of a snapshot, by the API of Elasticsearch alone. */
 record Documents(Observer observer) {
 
-    /** Hidden, so that no snapshot takes it. */
+    /** No snapshot takes it, because it has the setting that marks a test copy. */
     private static final String COPY = "checker";
 
     /** The value of each document, by its ID. */
@@ -34,7 +34,8 @@ record Documents(Observer observer) {
                             "POST /_snapshot/%s/%s/_restore?wait_for_completion=true".formatted(repository, snapshot),
                             """
                     {"indices": "%s", "rename_pattern": ".+", "rename_replacement": "%s", "include_aliases": false,
-                     "index_settings": {"index.hidden": true, "index.number_of_replicas": 0}}
+                     "index_settings": {"index.hidden": true, "index.number_of_replicas": 0,
+                                        "index.routing.allocation.exclude.shardwright_test": "checker"}}
                     """.formatted(index, COPY))
                     .at("/snapshot/shards");
             return shards.path("failed").asInt() > 0 ? Optional.empty() : Optional.of(in(COPY));

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.S3Server;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.Test;
 @Order(EndToEnd.LONGEST)
 @DisplayName("Recovery in another place")
 class RecoveryElsewhereTest {
+    /** An index with a dot, a hidden index, and two hidden data streams. */
+    private static final List<String> HIDDEN = List.of(".items-default-000001", "quiet", "audit", ".audit");
+
     @Test
     @DisplayName("a copy has no users, a rehearsal never writes, and the printed command makes it the successor")
     void copyRehearsalAndSuccession(TestNamespaces namespaces, Operator operator) {
@@ -32,6 +36,7 @@ class RecoveryElsewhereTest {
         original.namespace().apply(original.git(false));
         original.awaitServing();
         original.fill(300);
+        fillHidden(original.cluster().elastic());
         original.resources().delete(SnapshotSchedule.class, "often", Shop.SOON);
         take(original, "good");
         List<String> whole = minio.objects("backups", "indices/");
@@ -40,7 +45,8 @@ class RecoveryElsewhereTest {
 
         Shop staging = new Shop(namespaces.open("staging"), minio, 1);
         staging.namespace().apply(staging.git(true));
-        assertThat(staging.awaitServing()).contains("351 documents");
+        assertThat(staging.awaitServing()).contains("355 documents");
+        assertHasHidden(staging.cluster().elastic());
         assertThat(staging.cluster().elastic().get("/_security/user").has("anna"))
                 .isFalse();
         staging.namespace().delete();
@@ -60,7 +66,8 @@ class RecoveryElsewhereTest {
         rehearsal
                 .namespace()
                 .apply(rehearsal.manifest("before: '" + stalled.replaceFirst(".*good-\\w+ \\((.*?)\\).*", "$1") + "'"));
-        assertThat(rehearsal.awaitServing()).contains("301 documents");
+        assertThat(rehearsal.awaitServing()).contains("305 documents");
+        assertHasHidden(rehearsal.cluster().elastic());
         rehearsal.assertHas(300);
         rehearsal.await("the refusal", () -> refusal(rehearsal)
                 .contains(original.namespace().name()));
@@ -85,5 +92,17 @@ class RecoveryElsewhereTest {
         Instant end = Instant.parse(shop.take(name).getStatus().finishedAt());
         shop.await("the next second, which spec.restoreFrom.before can tell apart", () -> Instant.now()
                 .isAfter(end.plusSeconds(1)));
+    }
+
+    private static void fillHidden(Elastic elastic) {
+        elastic.send("PUT", "/quiet", "{\"settings\": {\"index.hidden\": true}}");
+        elastic.send("PUT", "/_index_template/audit", """
+                {"index_patterns": ["audit", ".audit"], "data_stream": {"hidden": true}}""");
+        HIDDEN.forEach(
+                name -> elastic.send("POST", "/" + name + "/_doc", "{\"@timestamp\": \"2026-01-01T00:00:00Z\"}"));
+    }
+
+    private static void assertHasHidden(Elastic elastic) {
+        HIDDEN.forEach(name -> assertThat(elastic.count(name)).as(name).isEqualTo(1));
     }
 }

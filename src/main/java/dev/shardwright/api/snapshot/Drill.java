@@ -27,7 +27,7 @@ public record Drill(
                 + " that hangs, delete its Restore (<schedule>-drill-<date>-<time>).")
         String schedule,
 
-        @Size(max = 100) @JsonPropertyDescription("Indices and data streams to restore. Default: all in the snapshot.")
+        @Size(max = 100) @JsonPropertyDescription("Indices and data streams to restore. Default: as for a Restore.")
         List<String> indices,
 
         @JsonPropertyDescription("Restores into the cluster that took the snapshot, under other names. The restored"
@@ -56,8 +56,8 @@ public record Drill(
                             "scratchIndices.prefix must begin with a letter, contain only lower-case letters, digits, -"
                                     + " and _, and end with -")
             @JsonPropertyDescription(
-                    "Prefix of their names. Default drill-. Do not use this prefix for other indices: after the drill,"
-                            + " restored indices with this prefix are deleted.")
+                    "Tells the copies of several schedules in one cluster apart. Their names begin with"
+                            + " shardwright-drill- and a digest of this text. Default drill-.")
             String prefix) {
 
         public ScratchIndices {

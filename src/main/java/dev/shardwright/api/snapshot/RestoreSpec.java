@@ -61,7 +61,9 @@ public record RestoreSpec(
         @Size(max = 1000)
         @JsonPropertyDescription(
                 "Indices and data streams of the snapshot: names, and patterns with * and a leading - to"
-                        + " leave some out. Default: all. [\"-*\"] restores only featureStates and the global state.")
+                        + " leave some out. Default: all, except hidden ones that the Snapshot did not name."
+                        + " [\"*\", \".*\"] restores these too."
+                        + " [\"-*\"] restores only featureStates and the global state.")
         List<String> indices,
 
         @JsonPropertyDescription(
@@ -148,6 +150,9 @@ public record RestoreSpec(
             "How fast each node copies shards during the restore, for example 200mb, or unlimited. It is the"
                     + " transient setting indices.recovery.max_bytes_per_sec, unless the cluster has that already. Default:"
                     + " unlimited for an ElasticCluster without other data and without a limit of yours, otherwise unchanged.";
+
+    /** The value of indices that also selects all hidden data. */
+    public static final List<String> EVERYTHING = List.of("*", ".*");
 
     public RestoreSpec {
         indices = Copies.of(indices);

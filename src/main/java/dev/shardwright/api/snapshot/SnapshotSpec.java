@@ -23,9 +23,9 @@ public record SnapshotSpec(
         @Size(max = 1000)
         @JsonPropertyDescription(
                 "Indices and data streams: names, and patterns with * and a leading - to leave some out. Hidden"
-                        + " ones are included only by their name, or by a pattern that begins with a dot. System"
-                        + " indices are never included by name or pattern, but by featureStates. Default: all"
-                        + " indices that are not hidden, and all data streams except those of Elasticsearch itself.")
+                        + " ones are included by their name, or by a pattern that begins with a dot. System"
+                        + " indices are never included by name or pattern, but by featureStates. The default, and the"
+                        + " entry *, select all data of users, also hidden data, without the logs of Elasticsearch itself.")
         List<String> indices,
 
         @JsonPropertyDescription("true (default): the snapshot also contains cluster settings, templates, pipelines and"
@@ -75,9 +75,5 @@ public record SnapshotSpec(
 
     public SnapshotSpec withDeletionPolicy(SnapshotDeletion policy) {
         return SnapshotSpecBuilder.builder(this).deletionPolicy(policy).build();
-    }
-
-    public SnapshotSpec withIndices(List<String> others) {
-        return SnapshotSpecBuilder.builder(this).indices(others).build();
     }
 }

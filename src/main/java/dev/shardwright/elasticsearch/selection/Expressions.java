@@ -37,7 +37,10 @@ public record Expressions(List<String> list) {
                 String out = expression.substring(1);
                 in = in && Stream.concat(Stream.of(name), aliases.stream()).noneMatch(n -> Wildcards.match(out, n));
             } else {
-                in = in || (byDefault && expression.equals("*")) || matches(expression, name, hidden) || aliases.contains(expression);
+                in = in
+                        || (byDefault && expression.equals("*"))
+                        || matches(expression, name, hidden)
+                        || aliases.contains(expression);
             }
         }
         return in;

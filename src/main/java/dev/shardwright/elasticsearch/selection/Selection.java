@@ -115,13 +115,18 @@ public record Selection(
      * What a Snapshot with these spec.indices saves. An empty list and the entry {@code *} also select the hidden data of
      * users. Test copies are never selected: the snapshot would fail if they were deleted in the meantime.
      */
-    public static Selection forBackup(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+    public static Selection forBackup(
+            Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
         Set<String> copies = testCopies(list, streams);
         return of(
                 wanted,
                 new IndexList(
-                        list.readable().stream().filter(i -> !copies.contains(i.name())).toList(),
-                        list.unreadable().stream().filter(i -> !copies.contains(i.name())).toList()),
+                        list.readable().stream()
+                                .filter(i -> !copies.contains(i.name()))
+                                .toList(),
+                        list.unreadable().stream()
+                                .filter(i -> !copies.contains(i.name()))
+                                .toList()),
                 streams.stream().filter(s -> !copies.contains(s.name())).toList(),
                 features,
                 dataOfUsers(list, streams));
@@ -130,10 +135,14 @@ public record Selection(
     /** The indices of a data stream are copies only together with it. */
     private static Set<String> testCopies(IndexList list, List<DataStreamInfo> streams) {
         Set<String> copies = new HashSet<>();
-        Candidate.of(list).stream().map(Candidate::name).filter(NoUserData::hasNameOfCopy).forEach(copies::add);
+        Candidate.of(list).stream()
+                .map(Candidate::name)
+                .filter(NoUserData::hasNameOfCopy)
+                .forEach(copies::add);
         list.readable().stream().filter(NoUserData::hasMarkOfCopy).forEach(i -> copies.add(i.name()));
         for (DataStreamInfo stream : streams) {
-            if (NoUserData.hasNameOfCopy(stream.name()) || (!stream.all().isEmpty() && copies.containsAll(stream.all()))) {
+            if (NoUserData.hasNameOfCopy(stream.name())
+                    || (!stream.all().isEmpty() && copies.containsAll(stream.all()))) {
                 copies.add(stream.name());
                 copies.addAll(stream.all());
             } else {
@@ -161,7 +170,8 @@ public record Selection(
         return names;
     }
 
-    private static Selection of(Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features, Set<String> byDefault) {
+    private static Selection of(
+            Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features, Set<String> byDefault) {
         List<Candidate> indices = Candidate.of(list);
         return features
                 ? of(
@@ -171,8 +181,9 @@ public record Selection(
                         streams.stream().filter(s -> !s.system()).toList(),
                         names(
                                 indices.stream().filter(Candidate::system).toList(),
-                                streams.stream().filter(DataStreamInfo::system).toList()), byDefault)
- : of(wanted, list, indices, streams, Set.of(), byDefault);
+                                streams.stream().filter(DataStreamInfo::system).toList()),
+                        byDefault)
+                : of(wanted, list, indices, streams, Set.of(), byDefault);
     }
 
     private static Selection of(
@@ -180,7 +191,8 @@ public record Selection(
             IndexList list,
             List<Candidate> indices,
             List<DataStreamInfo> streams,
-            Set<String> system, Set<String> byDefault) {
+            Set<String> system,
+            Set<String> byDefault) {
         Set<String> ofAnyStream =
                 streams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         List<DataStreamInfo> chosenStreams = streams.stream()
@@ -189,7 +201,8 @@ public record Selection(
         Set<String> ofChosenStreams =
                 chosenStreams.stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         Set<String> plain = wanted.plainNames().collect(Collectors.toSet());
-        Predicate<Candidate> byName = i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream), byDefault.contains(i.name()));
+        Predicate<Candidate> byName =
+                i -> wanted.selects(i.name(), i.aliases(), isHidden(i, ofAnyStream), byDefault.contains(i.name()));
         Set<String> chosen = indices.stream()
                 .filter(i -> ofChosenStreams.contains(i.name()) || byName.test(i))
                 .map(Candidate::name)

@@ -58,7 +58,8 @@ public record NewRestore(
                 aliases,
                 globalState,
                 featureStates,
-                Stream.concat(leftOut.stream(), more).toList(),
+                Stream.concat(leftOut.stream().filter(setting -> !setting.equals(COPY_OF)), more)
+                        .toList(),
                 Map.of("index.number_of_replicas", "0", "index.auto_expand_replicas", "false", COPY_OF, uid));
     }
 
@@ -67,6 +68,9 @@ public record NewRestore(
         Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
         if (spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove) {
             leftOut.add(POLICY); // a setting that no index has is ignored
+        }
+        if (spec.rename() != null) {
+            leftOut.add(COPY_OF); // a test copy that a user keeps under another name must be in backups
         }
         return new NewRestore(
                 indices,

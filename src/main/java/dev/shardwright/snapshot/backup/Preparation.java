@@ -8,7 +8,6 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.selection.Selection;
 import dev.shardwright.elasticsearch.selection.WarmIndices;
-import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
@@ -73,7 +72,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
 
     private Selection select() {
         SnapshotSpec spec = run.resource().getSpec();
-        Selection selection = cluster.require(api -> Selection.on(api, TestCopies.withoutProofs(spec.indices())));
+        Selection selection = new SnapshotSelection(run.resource(), cluster).read();
         if (isNothing(selection, spec)) {
             throw new FailedException(
                     SnapshotReason.NothingToTake,

@@ -15,9 +15,9 @@ import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.steps.OwnObjects;
@@ -127,8 +127,10 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 .orElseThrow(() -> startOver(
                         SnapshotReason.Preparing,
                         "the ConfigMap with the list of indices is missing: it is created again"));
+        HiddenData hidden = new SnapshotSelection(run.resource(), cluster).hidden();
         String repository = repository();
-        Outcome<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts)));
+        Outcome<Done> outcome =
+                cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts, hidden)));
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
@@ -269,15 +271,11 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         }
     }
 
-    private NewSnapshot what(Counts counts) {
+    private NewSnapshot what(Counts counts, HiddenData hidden) {
         SnapshotSpec spec = run.resource().getSpec();
         Map<String, String> marks = new TreeMap<>();
         marks.put(SnapshotMetadata.UID, run.resource().getMetadata().getUid());
-        marks.put(
-                SnapshotMetadata.SELECTION,
-                Labels.annotation(run.resource(), SnapshotMetadata.SELECTION)
-                        .filter(text -> text.matches("[*]?\\w{1,20}"))
-                        .orElseGet(() -> SnapshotMetadata.selection(spec.indices())));
+        marks.put(SnapshotMetadata.SELECTION, SnapshotMetadata.selection(spec.indices()));
         if (SnapshotMetadata.selectsByDefault(spec.indices())
                 && !marks.get(SnapshotMetadata.SELECTION).startsWith(DoubtRule.OF_CLUSTER)) {
             marks.put(SnapshotMetadata.EXCLUDES, "true");
@@ -289,6 +287,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                         MemberNames.exceptions(streams, counts.indices().keySet()))
                 .ifPresent(text -> marks.put(SnapshotMetadata.MEMBERS, text));
         references.home(run.resource()).ifPresent(home -> marks.put(SnapshotMetadata.HOME, home));
+        hidden.text(marks).ifPresent(text -> marks.put(SnapshotMetadata.HIDDEN, text));
         CarriedCounts.text(counts, marks).ifPresent(text -> marks.put(SnapshotMetadata.COUNTS, text));
         return new NewSnapshot(
                 counts.names(),

@@ -16,8 +16,8 @@ import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.index.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
-import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import java.util.EnumSet;
@@ -47,7 +47,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
 
     /** The indices of the source that these names and patterns select. */
     SourceIndices sourceIndices(List<String> selected) {
-        return SourceIndices.of(source.require(api -> Selection.on(api, new Expressions(selected))));
+        return SourceIndices.of(source.require(api -> Selection.on(api, TestCopies.excludedFrom(selected))));
     }
 
     /** Blocks writes to an index, and waits for the writes in progress. A deleted index is ignored. */

@@ -3,6 +3,8 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.elasticsearch.Wildcards;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.HiddenData;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,11 @@ final class Features {
         return spec.includeGlobalState() || !of(spec).isEmpty();
     }
 
+    /** Whether spec.indices asks for the whole snapshot, with or without its hidden data. */
+    static boolean selectsAllIndices(RestoreSpec spec) {
+        return spec.indices().isEmpty() || Set.copyOf(spec.indices()).equals(Set.copyOf(RestoreSpec.EVERYTHING));
+    }
+
     /** Whether spec.indices excludes everything on purpose. */
     static boolean excludesAllIndices(RestoreSpec spec) {
         return !spec.indices().isEmpty() && spec.indices().getLast().equals("-*");
@@ -51,9 +58,17 @@ final class Features {
                 .findFirst();
     }
 
-    /** Whether a snapshot has an index that no feature has added. */
+    /** The pattern by which an index is associated with any feature; empty if there is none. */
+    static Optional<String> association(String index) {
+        return association(index, List.copyOf(ASSOCIATED.keySet()));
+    }
+
+    /** Whether a snapshot has an index that no feature has added, and that a Restore takes by default. */
     static boolean hasOtherIndices(SnapshotInfo snapshot) {
+        HiddenData hidden = HiddenData.in(snapshot.metadata());
         return snapshot.indices().stream()
+                .filter(index -> !hidden.has(
+                        MemberNames.stream(index, snapshot.dataStreams()).orElse(index)))
                 .anyMatch(index -> snapshot.featureStates().isEmpty()
                         || !(snapshot.featureIndices().contains(index)
                                 || index.startsWith(".ds-.")

@@ -21,7 +21,6 @@ import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.trust.ReadErrors;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,8 +78,7 @@ record RestoreEvidence(
     void read() {
         Set<String> indices = namesInSnapshot(target -> !record.inTheWay().containsKey(target));
         indices.removeAll(record.missing().keySet());
-        List<String> wanted = run.resource().getSpec().indices();
-        boolean selectsAll = wanted.isEmpty()
+        boolean selectsAll = Features.selectsAllIndices(run.resource().getSpec())
                 && record.inTheWay().isEmpty()
                 && record.missing().isEmpty();
         Instant start = Timestamps.parse(run.resource().getStatus().startedAt()).orElse(Instant.MIN);

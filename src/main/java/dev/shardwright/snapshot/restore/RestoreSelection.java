@@ -3,7 +3,9 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.elasticsearch.Wildcards;
 import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.NoUserData;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 /** Selects what a spec restores from a snapshot, by the names in the snapshot. It has no side effects. */
 final class RestoreSelection {
     private static final String OF_FEATURE = "Elasticsearch has stored it with the state of a feature";
+    private static final String OWN_LOG = "it is a log of Elasticsearch, and the cluster has its own";
+    private static final String HIDDEN = "it is hidden: name it in spec.indices";
     static final String NOT_LISTED = "the Snapshot did not list it before it started";
 
     private final RestoreSpec spec;
@@ -27,6 +31,10 @@ final class RestoreSelection {
     private final Expressions wanted;
     private final Set<String> plainNames;
     private final StreamMembers members;
+    private final HiddenData hidden;
+
+    /** Whether each index and data stream of the cluster is hidden, or may be. */
+    private final Map<String, Boolean> existing = new TreeMap<>();
 
     private final Set<String> streams = new TreeSet<>();
     /** The data streams whose indices are restored without them. */
@@ -44,9 +52,13 @@ final class RestoreSelection {
         this.snapshot = snapshot;
         this.counts = counts;
         this.facts = facts;
-        this.wanted = new Expressions(spec.indices().isEmpty() ? List.of("*", ".*") : spec.indices());
+        this.wanted = new Expressions(spec.indices().isEmpty() ? RestoreSpec.EVERYTHING : spec.indices());
         this.plainNames = wanted.plainNames().collect(Collectors.toSet());
         this.members = new StreamMembers(snapshot, counts);
+        this.hidden = HiddenData.in(snapshot.metadata());
+        facts.indices().forEach(index -> existing.put(index.name(), index.hidden()));
+        facts.unreadable().forEach(index -> existing.put(index.name(), true));
+        facts.streams().forEach(stream -> existing.put(stream.name(), stream.hidden()));
         List<String> indices = snapshot.indices().stream()
                 .filter(index -> !snapshot.featureIndices().contains(index))
                 .toList();
@@ -80,6 +92,10 @@ final class RestoreSelection {
                                 .anyMatch(s -> s.system() && s.name().equals(stream)));
         if (isSystem) {
             skipped.put(stream, Features.SYSTEM_STREAM);
+        } else if (isUnwantedHiddenData(stream)) {
+            skipped.put(stream, HIDDEN);
+        } else if (isLogOfCluster(stream)) {
+            skipped.put(stream, OWN_LOG);
         } else {
             streams.add(stream);
         }
@@ -112,15 +128,46 @@ final class RestoreSelection {
             skipped.put(index, "it may belong to data stream " + excluded.get() + ": name it in spec.indices");
             return false;
         }
-        // A new cluster creates some of these indices by itself, and they must not prevent the restore of all others.
-        boolean wouldConflict = spec.indices().isEmpty()
-                && counts.isEmpty()
-                && spec.rename() == null
-                && spec.conflict() == RestoreSpec.Conflict.Fail;
-        return !wouldConflict
-                || Features.association(index, snapshot.featureStates())
+        Optional<String> ofFeature = Features.association(index, snapshot.featureStates());
+        if (ofFeature.isEmpty() && isUnwantedHiddenData(index)) {
+            skipped.put(index, HIDDEN);
+            return false;
+        }
+        if (spec.conflict() != RestoreSpec.Conflict.Fail || !restoresWholeCluster()) {
+            return true;
+        }
+        // A new cluster creates some indices by itself, and they must not prevent the restore of all others.
+        if (isLogOfCluster(index)) {
+            skipped.put(index, OWN_LOG);
+            return false;
+        }
+        boolean isImplied = spec.indices().isEmpty()
+                ? counts.isEmpty() && ofFeature.isPresent()
+                : hidden.has(index) || Features.hasState(spec);
+        return !isImplied
+                || Features.association(index)
                         .map(pattern -> isFree(index, pattern))
                         .orElse(true);
+    }
+
+    /** Whether neither the Snapshot nor this Restore names it. If the snapshot does not say, the cluster keeps what it hides. */
+    private boolean isUnwantedHiddenData(String name) {
+        boolean mayBeHidden =
+                !hidden.isComplete() && existing.containsKey(name) && (existing.get(name) || name.startsWith("."));
+        return (hidden.has(name) || mayBeHidden)
+                && !spec.indices().contains(".*")
+                && !new Expressions(spec.indices()).selects(name, true);
+    }
+
+    /** Only known logs give way. Any other name that exists could be a leftover with a part of the data, and is a conflict. */
+    private boolean isLogOfCluster(String name) {
+        return restoresWholeCluster()
+                && existing.containsKey(name)
+                && NoUserData.isServerLog(name.replaceFirst("^[.]ds-", ""), existing.get(name));
+    }
+
+    private boolean restoresWholeCluster() {
+        return Features.selectsAllIndices(spec) && spec.rename() == null;
     }
 
     /** A pattern that is meant for data streams never selects an index without its data stream. */
@@ -168,11 +215,13 @@ final class RestoreSelection {
 
     /** Without spec.indices, what the features have added to the snapshot is restored only with them. */
     private boolean isLeftToFeatures(String name) {
+        boolean isAssociated = hidden.has(name)
+                && Features.association(name, snapshot.featureStates()).isPresent();
         return spec.indices().isEmpty()
                 && !snapshot.featureStates().isEmpty()
                 && name.startsWith(".")
-                && counts.filter(c ->
-                                !c.indices().containsKey(name) && !c.names().contains(name))
+                && counts.filter(c -> isAssociated
+                                || (!c.indices().containsKey(name) && !c.names().contains(name)))
                         .isPresent();
     }
 

@@ -79,7 +79,7 @@ record RestoreTargets(
     /** A list that matches nothing by mistake must not lead to a restore that only replaces the state. */
     private static void checkOnlyState(
             RestoreSpec spec, SnapshotInfo snapshot, Coverage coverage, List<Obstacle> obstacles) {
-        if (Features.hasState(spec) && (spec.indices().isEmpty() || Features.excludesAllIndices(spec))) {
+        if (Features.hasState(spec) && (Features.selectsAllIndices(spec) || Features.excludesAllIndices(spec))) {
             return;
         }
         String advice = "";

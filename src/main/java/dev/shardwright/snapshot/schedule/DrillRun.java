@@ -19,6 +19,7 @@ import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -176,7 +177,11 @@ record DrillRun(Restore restore, Instant due) {
                                 Optional.empty(),
                                 drill,
                                 snapshot,
-                                new Rename(ALL, drill.scratchIndices().prefix() + SAME))
+                                new Rename(
+                                        ALL,
+                                        TestCopies.ofDrill(
+                                                        drill.scratchIndices().prefix())
+                                                + SAME))
                         : spec(Optional.of(RunName.temporary(name)), drill, snapshot, null));
         return restore;
     }

@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ConditionType;
-import dev.shardwright.api.snapshot.Drill;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -14,13 +13,10 @@ import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.kubernetes.status.Conditions;
-import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -193,29 +189,8 @@ record Run(Snapshot snapshot, Instant due) {
                 .addToAnnotations(Labels.SCHEDULED_AT, due.toString())
                 .addToAnnotations(Labels.DEFAULT_DELETION_POLICY, SnapshotDeletion.Retain.name())
                 .build());
-        snapshot.setSpec(
-                withoutDrillIndices(spec(template.spec()), schedule.getSpec().drill()));
-        if (!snapshot.getSpec().indices().equals(template.spec().indices())) {
-            snapshot.getMetadata()
-                    .getAnnotations()
-                    .put(
-                            SnapshotMetadata.SELECTION,
-                            SnapshotMetadata.selection(template.spec().indices()));
-        }
+        snapshot.setSpec(spec(template.spec()));
         return snapshot;
-    }
-
-    /**
-     * Excludes the indices that drills restore. They are not data, and the snapshot would fail if they were deleted in the
-     * meantime.
-     */
-    private static SnapshotSpec withoutDrillIndices(SnapshotSpec spec, Drill drill) {
-        if (drill == null || drill.scratchIndices() == null) {
-            return spec;
-        }
-        List<String> indices = new ArrayList<>(spec.indices().isEmpty() ? List.of("*") : spec.indices());
-        indices.add("-" + drill.scratchIndices().prefix() + "*");
-        return spec.withIndices(indices);
     }
 
     /**

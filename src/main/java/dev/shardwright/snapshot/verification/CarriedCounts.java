@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.Copies;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,7 +30,6 @@ import java.util.stream.Stream;
  * four numbers in base 36: the sum of the hashes of the names, and the numbers of indices, documents and writes.
  */
 public final class CarriedCounts {
-    private static final int MOST_BYTES = 1024;
     private static final int RADIX = 36;
     private static final long HASH_MASK = (1L << 36) - 1;
 
@@ -40,21 +42,27 @@ public final class CarriedCounts {
     public static Optional<String> text(Counts counts, Map<String, String> metadata) {
         ObjectNode all = JsonNodeFactory.instance.objectNode().put(SnapshotMetadata.COUNTS, "");
         metadata.forEach(all::put);
-        int room = MOST_BYTES - all.toString().getBytes(StandardCharsets.UTF_8).length;
-        String text = text(counts, 1);
+        int room = SnapshotMetadata.MOST_BYTES - all.toString().getBytes(StandardCharsets.UTF_8).length;
+        HiddenData hidden = HiddenData.in(metadata);
+        Map<String, String> streams = MemberNames.byIndex(Copies.of(counts.streams()));
+        Predicate<String> isHidden = index -> hidden.has(streams.getOrDefault(index, index));
+        String text = text(counts, 1, isHidden);
         for (int size = 2; text.length() > room && size < 2 * counts.indices().size(); size += Math.max(1, size / 2)) {
-            text = text(counts, size);
+            text = text(counts, size, isHidden);
         }
         return Optional.of(text.length() <= room ? text : text.substring(0, Math.max(0, text.lastIndexOf(',', room))))
                 .filter(fitting -> !fitting.isEmpty());
     }
 
-    private static String text(Counts counts, int size) {
+    /** Most Restores leave out the hidden data, so it shares no entry with other indices. */
+    private static String text(Counts counts, int size, Predicate<String> isHidden) {
         List<List<String>> groups = new ArrayList<>();
         List<String> group = new ArrayList<>();
         for (Map.Entry<String, IndexCount> index : counts.indices().entrySet()) {
             boolean isCounted = index.getValue().before() != null;
-            if (!isCounted || group.size() == size) {
+            if (!isCounted
+                    || group.size() == size
+                    || (!group.isEmpty() && isHidden.test(group.getLast()) != isHidden.test(index.getKey()))) {
                 groups.add(group);
                 group = new ArrayList<>();
             }
@@ -83,7 +91,7 @@ public final class CarriedCounts {
     /** The groups of which the snapshot has exactly the indices that were counted. */
     public static List<Group> in(SnapshotInfo snapshot) {
         String text = snapshot.metadata().getOrDefault(SnapshotMetadata.COUNTS, "");
-        if (text.length() > MOST_BYTES) {
+        if (text.length() > SnapshotMetadata.MOST_BYTES) {
             return List.of();
         }
         List<String> names = snapshot.indices().stream()

@@ -2,10 +2,10 @@ package dev.shardwright.elasticsearch.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,11 +132,13 @@ class SelectionTest {
                 new DataStreamInfo("ilm-history-7", List.of(), List.of(), true, false),
                 new DataStreamInfo("shardwright-drill-1-logs", List.of(".ds-shardwright-drill-1-logs-2")),
                 new DataStreamInfo("test-logs", List.of(".ds-test-logs-1")));
-        assertThat(Selection.forBackup(new Expressions(split(list)), new IndexList(indices, List.of()), streams, true).names())
+        assertThat(Selection.forBackup(new Expressions(split(list)), new IndexList(indices, List.of()), streams, true)
+                        .names())
                 .containsExactlyElementsOf(split(names));
     }
 
     private static IndexDetails copy(String name) {
-        return new IndexDetails(name, "u", true, false, Optional.of(false), 1, 1, 0, List.of(), Map.of(NewRestore.COPY_OF, "uid"));
+        return new IndexDetails(
+                name, "u", true, false, Optional.of(false), 1, 1, 0, List.of(), Map.of(NewRestore.COPY_OF, "uid"));
     }
 }

@@ -37,7 +37,7 @@ class RestoreFromBucketTest {
         return world;
     }
 
-    private static void asRecovery(RestoreWorld world, int attempt) {
+    static void asRecovery(RestoreWorld world, int attempt) {
         world.resource.setStatus(null);
         world.resource.getMetadata().setName("es-recovery-x-" + attempt);
         world.resource

@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec.VolumeRetention;
 import dev.shardwright.api.NodeRole;
+import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.schedule.Change.Create;
 import dev.shardwright.snapshot.schedule.Change.Delete;
 import dev.shardwright.snapshot.schedule.Change.DeleteIndices;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DrillRuleTest {
     private static final String RUN = "nightly-20261122-020000";
@@ -61,7 +65,7 @@ class DrillRuleTest {
         assertThat(spec.snapshotRef().name()).isEqualTo(RUN);
         assertThat(spec.clusterRef()).isNull();
         assertThat(spec.rename().pattern()).isEqualTo("(.+)");
-        assertThat(spec.rename().replacement()).isEqualTo("drill-$1");
+        assertThat(spec.rename().replacement()).startsWith("shardwright-drill-");
         assertThat(spec.includeAliases()).isFalse();
         assertThat(spec.mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         assertThat(spec.conflict()).isEqualTo(Conflict.Fail);
@@ -179,7 +183,7 @@ class DrillRuleTest {
         end(scene.drill(DUE, RUN), "False", "CountMismatch");
         assertThat(scene.settled(LATER).change()).get().isInstanceOfSatisfying(DeleteIndices.class, deletion -> {
             assertThat(deletion.drill().name()).isEqualTo(NAME);
-            assertThat(deletion.drill().prefix()).contains("drill-");
+            assertThat(deletion.drill().prefix()).contains(TestCopies.ofDrill("drill-"));
             assertThat(deletion.repository()).contains(scene.repositories.getFirst());
         });
         scene.schedule.setStatus(scene.written().withClearedDrill(NAME));
@@ -416,5 +420,29 @@ class DrillRuleTest {
         assertThat(scene.settled("2026-11-23T02:00:00Z").change()).isPresent();
         assertThat(scene.condition("Ready").getMessage()).startsWith("spec.drill.schedule:");
         assertThat(scene.written().nextDrill()).isNull();
+    }
+
+    /** A login for shop-* or *shop* must not be able to read the copy of another index. */
+    @ParameterizedTest
+    @ValueSource(strings = {"shop-", "logs-app-", "shardwright-proof-"})
+    void noPartOfTheNameOfACopyIsChosenByTheSchedule(String prefix) {
+        Scene scene = ready(SCRATCH.replace("scratchIndices: {}", "scratchIndices: {prefix: " + prefix + "}"));
+        assertThat(created(Restore.class, scene.settled(DUE)).getSpec().rename().replacement())
+                .matches("shardwright-drill-[0-9a-f]{10}-[$]1");
+    }
+
+    @Test
+    void copiesOfADrillFromBeforeAnUpgradeAreDeleted() {
+        Scene scene = ready(SCRATCH);
+        Restore earlier = end(scene.drill(DUE, RUN), "False", "CountMismatch");
+        earlier.setSpec(RestoreSpecBuilder.builder(earlier.getSpec())
+                .rename(new Rename("(.+)", "drill-$1"))
+                .build());
+        assertThat(TestCopies.areMadeBy(earlier)).isTrue();
+        assertThat(scene.settled(LATER).change())
+                .get()
+                .isInstanceOfSatisfying(
+                        DeleteIndices.class,
+                        deletion -> assertThat(deletion.drill().prefix()).contains("drill-"));
     }
 }

@@ -222,12 +222,12 @@ class ScheduleStatusTest {
 
     @ParameterizedTest(name = "{0} with {1}: {2}")
     @CsvSource({
-        "'','scratchIndices: {}','*,-drill-*'",
-        "'orders,logs-x','scratchIndices: {prefix: test-}','orders,logs-x,-test-*'",
+        "'','scratchIndices: {}',''",
+        "'orders,logs-x','scratchIndices: {prefix: test-}','orders,logs-x'",
         "'','throwAwayCluster: {replicas: 1, storage: {size: 1Gi}}',''",
         "'','',''"
     })
-    void indicesOfADrillAreInNoSnapshot(String indices, String drill, String expected) {
+    void aDrillDoesNotChangeWhatARunSelects(String indices, String drill, String expected) {
         Scene scene = new Scene(
                 """
                 schedule: 0 2 * * *

@@ -25,6 +25,7 @@ import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -257,7 +258,7 @@ final class Story extends ScheduleWorld {
 
     /** The Restore of a drill has restored an index. */
     private void restored(String name) {
-        FakeIndex index = cluster.add(new FakeIndex("drill-" + name, "u-" + name, 1, Map.of()));
+        FakeIndex index = cluster.add(new FakeIndex(TestCopies.ofDrill("drill-") + name, "u-" + name, 1, Map.of()));
         index.source = Optional.of(new ShardRecovery.Source("backups", "taken", name));
         index.remembered = true;
     }
@@ -402,7 +403,7 @@ final class Story extends ScheduleWorld {
 
         @Override
         public Reply<Outcome<Deletion>> deleteIndex(String name) {
-            assertThat(name).as("seed %s", story.seed).startsWith("drill-");
+            assertThat(name).as("seed %s", story.seed).startsWith(TestCopies.ofDrill("drill-"));
             assertThat(story.scene.restores.stream().filter(r -> name.endsWith(name(r))))
                     .as("the drill is still running, seed %s", story.seed)
                     .allMatch(Story::ended);

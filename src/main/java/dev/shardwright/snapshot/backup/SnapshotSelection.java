@@ -1,0 +1,57 @@
+package dev.shardwright.snapshot.backup;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.snapshot.HiddenData;
+import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.verification.MemberNames;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Asks a cluster what the spec.indices of a Snapshot select. */
+record SnapshotSelection(Snapshot snapshot, TargetCluster cluster) {
+    /** A Migration copies exactly the indices that it blocks and compares. */
+    Selection read() {
+        return isOfMigration()
+                ? cluster.require(api -> Selection.on(api, TestCopies.excludedFrom(indices())))
+                : cluster.require(api -> Selection.on(api, new Expressions(indices()), Selection::forBackup));
+    }
+
+    /** Which indices and data streams are selected only because this is a backup of the whole cluster. */
+    HiddenData hidden() {
+        if (isOfMigration() || !(indices().isEmpty() || indices().contains("*"))) {
+            return new HiddenData(List.of());
+        }
+        return cluster.require(api -> Selection.on(
+                api,
+                TestCopies.excludedFrom(indices()),
+                (wanted, list, streams, features) -> difference(
+                        Selection.forBackup(wanted, list, streams, features),
+                        Selection.of(wanted, list, streams, features))));
+    }
+
+    private static HiddenData difference(Selection saved, Selection named) {
+        Set<String> others = new HashSet<>(named.names());
+        // Without the counts, a Restore can take such a member for an index of its own.
+        named.members().values().stream()
+                .flatMap(List::stream)
+                .filter(member -> !MemberNames.isOfRollover(member))
+                .forEach(others::add);
+        return HiddenData.of(
+                saved.names().stream().filter(name -> !others.contains(name)).toList(), others);
+    }
+
+    private boolean isOfMigration() {
+        return !snapshot.getSpec().includeGlobalState()
+                && snapshot.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> Ownership.isKind(owner, snapshot.getGroup(), "Migration"));
+    }
+
+    private List<String> indices() {
+        return snapshot.getSpec().indices();
+    }
+}
