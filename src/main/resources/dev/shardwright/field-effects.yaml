@@ -23,8 +23,8 @@ ElasticCluster:
     nodePools.service.loadBalancerSourceRanges, nodePools.service.nodePort, nodePools.service.type,
     nodePools.storage.size, nodePools.storage.storageClassName, nodePools.storage.volumeAttributesClassName,
     restoreFrom.before, restoreFrom.ifNone, restoreFrom.includeSecurity, restoreFrom.repositoryRef.name,
-    restoreFrom.schedule, restoreFrom.snapshot, transport.trustedCAs, update.check, update.ignoreRules, update.maxSurge,
-    update.maxUnavailable, update.trial]
+    restoreFrom.schedule, restoreFrom.since, restoreFrom.snapshot, transport.trustedCAs, update.check,
+    update.ignoreRules, update.maxSurge, update.maxUnavailable, update.trial]
 ElasticUser:
   DESTRUCTIVE: [clusterRef.name, clusterRef.namespace, credential, roles, rotateEvery, rotationTrigger, secretName]
   HARMLESS: [url]

@@ -30,7 +30,8 @@ public record RecoveryPoint(
         @JsonPropertyDescription("The newest complete snapshot that the repository had at this decision.")
         String newest,
 
-        @JsonPropertyDescription("The snapshots that spec.restoreFrom would take or offer. No retention deletes them.")
+        @JsonPropertyDescription("The snapshots that spec.restoreFrom would take or offer. No retention deletes them."
+ + " * stands for all, until the repository has been read.")
         List<String> kept,
 
         @JsonPropertyDescription("What would not come back, although nobody has excluded it.")
@@ -50,8 +51,14 @@ public record RecoveryPoint(
         @JsonPropertyDescription("What you should do before a loss. Absent if nothing is needed.")
         String action) {
 
+    public static final String ALL = "*";
+
     public RecoveryPoint {
         kept = Copies.of(kept);
+    }
+
+    public boolean keeps(String name) {
+        return kept.contains(ALL) || kept.contains(name);
     }
 
     /** What the recovery would do. */

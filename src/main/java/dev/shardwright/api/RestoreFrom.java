@@ -32,9 +32,15 @@ public record RestoreFrom(
                         + " the recovery, or the next one also goes back to this time.")
         String before,
 
+        @Size(max = 40)
+        @ValidationRule(value = RestoreSpec.Latest.TIME, message = "restoreFrom.since" + RestoreSpec.Latest.TIME_MESSAGE)
+        @JsonPropertyDescription("Snapshots that began before this time are neither restored nor compared. Set it after"
+                + " you have deleted or excluded most data on purpose. It can stay in the manifest.")
+        String since,
+
         @Size(min = 1, max = 255)
         @JsonPropertyDescription(
-                "Name of the snapshot to restore, as it is in the repository. It overrides schedule and before."
+                "Name of the snapshot to restore, as it is in the repository. It overrides schedule, before and since."
                         + " Remove it after the recovery, or the next one also goes back to this snapshot.")
         String snapshot,
 
@@ -57,7 +63,7 @@ public record RestoreFrom(
 
     /** What a cluster without this field would ask of a repository. */
     public static RestoreFrom defaults(HasMetadata repository) {
-        return new RestoreFrom(new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null);
+        return new RestoreFrom(new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null, null);
     }
 
     /** @param isCopy whether the repository is read-only */

@@ -55,11 +55,6 @@ public final class SnapshotMetadata {
                 .map(name -> name.group(1));
     }
 
-    /** The UUID of the cluster that has taken a snapshot; empty if the operator has not started it. */
-    public static Optional<String> cluster(SnapshotInfo snapshot) {
-        return Optional.ofNullable(snapshot.metadata().get(CLUSTER));
-    }
-
     /** The name of the Snapshot for a snapshot of the operator, which has a part of the UID in addition. */
     public static String resourceName(String snapshot) {
         return snapshot.replaceFirst("-[0-9a-f]{8}$", "");
@@ -75,16 +70,6 @@ public final class SnapshotMetadata {
     /** Whether these patterns select every index that they do not exclude, and do not exclude all. */
     public static boolean selectsByDefault(List<String> indices) {
         return indices.lastIndexOf("*") > indices.lastIndexOf("-*");
-    }
-
-    /** Whether a snapshot is known to be of the whole cluster except some indices. */
-    public static boolean hasOnlyExclusions(SnapshotInfo snapshot) {
-        return "true".equals(snapshot.metadata().get(EXCLUDES));
-    }
-
-    /** Whether a snapshot is known to be of the whole cluster. */
-    public static boolean isOfCluster(SnapshotInfo snapshot) {
-        return snapshot.metadata().getOrDefault(SELECTION, "").startsWith(DoubtRule.OF_CLUSTER);
     }
 
     /** @param unknownStart is used if the server does not report the start */

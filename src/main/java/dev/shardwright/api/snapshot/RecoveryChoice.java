@@ -33,7 +33,7 @@ public record RecoveryChoice(
         @JsonPropertyDescription("Whether it carries the numbers of its documents.")
         Boolean counted,
 
-        @JsonPropertyDescription("Its hidden data streams that the new cluster has created by itself.")
+        @JsonPropertyDescription("No longer set. The result of the Restore names what it has left out.")
         List<String> leftOut,
 
         @JsonPropertyDescription("The snapshots before it, each with its end.")

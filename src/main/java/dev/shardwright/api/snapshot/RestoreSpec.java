@@ -151,6 +151,9 @@ public record RestoreSpec(
                     + " transient setting indices.recovery.max_bytes_per_sec, unless the cluster has that already. Default:"
                     + " unlimited for an ElasticCluster without other data and without a limit of yours, otherwise unchanged.";
 
+    /** The highest number of indices for which the record of a Restore fits into its status. */
+    public static final int MOST_INDICES = 10_000;
+
     /** The value of indices that also selects all hidden data. */
     public static final List<String> EVERYTHING = List.of("*", ".*");
 

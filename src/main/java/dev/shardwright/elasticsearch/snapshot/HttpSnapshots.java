@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.time.Instant;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
@@ -143,9 +144,14 @@ public interface HttpSnapshots extends SnapshotApi {
         return client().askRefusable(Kind.SLOW, request.whenMissing(NO_SNAPSHOT, Optional.empty()), repository, name);
     }
 
+    /** Without index_names, the master collects the names that it then filters out. Servers before 8.3 refuse it. */
     @Override
     default Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
-        return list(repository, "verbose=false");
+        return unlessUnsupported(list(repository, "verbose=false&index_names=false"), () -> list(repository, "verbose=false"));
+    }
+
+    private static <T> Reply<Outcome<T>> unlessUnsupported(Reply<Outcome<T>> reply, Supplier<Reply<Outcome<T>>> otherwise) {
+        return reply instanceof Answer<Outcome<T>>(Refused<T>(var why)) && why.status() == 400 ? otherwise.get() : reply;
     }
 
     @Override
@@ -202,12 +208,7 @@ public interface HttpSnapshots extends SnapshotApi {
     /** OpenSearch, and Elasticsearch before 7.13, have the sizes only in the status, which reads a file for each shard. */
     @Override
     default Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
-        Reply<Outcome<Map<String, Long>>> listed =
-                sizes(repository, name, "?index_details=true&filter_path=snapshots.index_details.*.size_in_bytes");
-        return listed instanceof Answer<Outcome<Map<String, Long>>>(Refused<Map<String, Long>>(var why))
-                        && why.status() == 400
-                ? sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total")
-                : listed;
+        return unlessUnsupported(sizes(repository, name, "?index_details=true&filter_path=snapshots.index_details.*.size_in_bytes"), () -> sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total"));
     }
 
     private Reply<Outcome<Map<String, Long>>> sizes(String repository, String name, String query) {

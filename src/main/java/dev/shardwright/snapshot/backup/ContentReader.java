@@ -78,6 +78,16 @@ final class ContentReader {
         return samples;
     }
 
+    /** Something that a server may hide. A time-out does not show that, so the request is repeated like a count. */
+    <T> Optional<T> ifReported(Function<DataApi, Reply<T>> request) {
+        return ask(
+                api -> {
+                    Reply<T> reply = request.apply(api);
+                    return reply instanceof Reply.Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT ? failure.retyped() : Reply.answer(reply.asOptional());
+                },
+                why -> Optional.<T>empty());
+    }
+
     /** @param skipped the result if the index is skipped, from the reason */
     private <T> T ask(Function<DataApi, Reply<T>> request, Function<String, T> skipped) {
         return run.retry(() -> {

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotSpec;
@@ -51,7 +52,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
     /** Where each index comes from. If the cluster does not say which ones are write indices, none is recorded. */
     private Map<String, IndexOrigin> origins(Selection selection) {
         Map<String, Set<String>> writers = new HashMap<>();
-        cluster.ask(api -> Reply.answer(api.aliases().asOptional())).orElse(List.of()).stream()
+        reader.ifReported(DataApi::aliases).orElse(List.of()).stream()
                 .filter(alias -> alias.known() && alias.writeIndex().orElse(false))
                 .forEach(alias -> writers.computeIfAbsent(alias.index(), index -> new HashSet<>())
                         .add(alias.alias()));
@@ -65,7 +66,7 @@ record Preparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetCluster clus
 
     /** The plugins of the cluster; null if it does not report them. */
     private List<String> plugins() {
-        return cluster.ask(api -> Reply.answer(api.featuresOfNodes().asOptional()))
+        return reader.ifReported(DataApi::featuresOfNodes)
                 .map(features -> features.plugins().stream().sorted().toList())
                 .orElse(null);
     }

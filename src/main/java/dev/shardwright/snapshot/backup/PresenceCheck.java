@@ -113,7 +113,7 @@ final class PresenceCheck {
                                 : known)
                 .result();
         if (list.isEmpty()) {
-            return true;
+            return isLost(snapshot) || !isNewest(snapshot);
         }
         boolean isListed = list.get().contains(snapshot.getStatus().uuid());
         return isLost(snapshot) ? !isListed : isListed && !isNewest(snapshot);

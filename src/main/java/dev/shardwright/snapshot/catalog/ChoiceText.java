@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,15 +21,15 @@ record ChoiceText(SnapshotCatalog catalog, WantedSnapshot wanted, ClusterBackupR
     static final int SHOWN = 3;
 
     SnapshotChoice notATime() {
-        return new SnapshotChoice.NoneFits("before: " + wanted.before().orElseThrow() + " is not a time. Use for example 2026-11-22T09:30:00Z");
+        return new SnapshotChoice.NoneFits(wanted.invalidTime().orElseThrow() + " is not a time. Use for example 2026-11-22T09:30:00Z");
     }
 
     SnapshotChoice noCandidate() {
         return new SnapshotChoice.NoneFits("none of the " + catalog.size() + " snapshots is a complete one of "
                 + wanted.schedule().map("the schedule "::concat).orElse("the whole cluster")
-                + wanted.before().map(" that had ended at "::concat).orElse("")
+                + wanted.since().map(" since "::concat).orElse("") + wanted.before().map(" that had ended at "::concat).orElse("")
                 + offer("The newest of each selection are ", CatalogEntry.newestOfEach(catalog.newestFirst().stream()))
-                + (catalog.newestFirst().isEmpty() ? "" : ", or set or correct spec.restoreFrom.schedule or before"));
+                + (catalog.newestFirst().isEmpty() ? "" : ", or set or correct spec.restoreFrom.schedule, since or before"));
     }
 
     SnapshotChoice unknownName(String name) {
@@ -63,13 +64,19 @@ record ChoiceText(SnapshotCatalog catalog, WantedSnapshot wanted, ClusterBackupR
         return new SnapshotChoice.Unclear(
                 "the newest snapshot, " + chosen.describe() + ", may be of a cluster that started empty: it has less than half the size of "
                         + lost.describe() + ", the last one of an earlier cluster. To choose, set "
-                        + (wanted.part().isEmpty() ? "spec.restoreFrom" : "spec.latest") + ".before to one of these times",
+                        + (wanted.part().isEmpty() ? "spec.restoreFrom" : "spec.latest") + ".before to one of these times" + ignoring(chosen, lost),
                 List.of(chosen, lost));
     }
 
     private String comparison(CatalogEntry chosen, CatalogEntry other, String advantage) {
         return "no snapshot is plainly the best one. (1) " + beside(chosen, other) + ". (2) " + beside(other, chosen) + ". The second " + advantage
-                + elsewhere(chosen, backups.withOtherIndices(chosen), other.names()).map(". Both lack "::concat).orElse("") + ". " + choose();
+                + elsewhere(chosen, backups.withOtherIndices(chosen), other.names()).map(". Both lack "::concat).orElse("") + ". " + choose() + ignoring(chosen, other);
+    }
+
+    private String ignoring(CatalogEntry chosen, CatalogEntry other) {
+        return wanted.part().isEmpty() && other.start().isBefore(chosen.start())
+                ? ". If the older data is no longer wanted, set spec.restoreFrom.since to " + Timestamps.text(chosen.start())
+                : "";
     }
 
     private String choose() {

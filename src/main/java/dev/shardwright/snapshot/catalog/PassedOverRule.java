@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.catalog;
 
+import java.util.function.Function;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
         if (!isScheduleNamed && isOnlyRegularBackup(newer)) {
             return Optional.of("is newer, but its schedule saves only a part of the cluster");
         }
-        return gain(newer) > chosen.bytes() / 4 ? Optional.of("has much more data") : Optional.empty();
+        return hasGained(newer, SnapshotContent::sizes) || hasGained(newer, SnapshotContent::sizesOfApplications) ? Optional.of("has much more data") : Optional.empty();
     }
 
     /** What speaks for a snapshot with other indices. It can have the only copy of an excluded archive. */
@@ -38,9 +39,11 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
 
     /** Features add indices with a dot to each snapshot, whatever it selects. */
     private boolean hasWantedIndices(CatalogEntry newer) {
+        // Indices with a date in their names replace each other.
+        boolean wantsAll = !isScheduleNamed || newer.isOfCluster() || newer.selection().equals(chosen.selection()) || (newer.hasOnlyExclusions() && chosen.isOfCluster());
         Set<String> ofChosen = chosen.names();
         return newer.names().stream()
-                .anyMatch(name -> !name.startsWith(".") && (!isScheduleNamed || ofChosen.contains(name)));
+                .anyMatch(name -> !name.startsWith(".") && (wantsAll || ofChosen.contains(name)));
     }
 
     /** A user accepts losing the time between two runs. That does not hold for the time since a manual snapshot. */
@@ -48,12 +51,13 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
         return newer.isComplete() && newer.series().isPresent() && !backups.hasOtherRegularBackup(newer);
     }
 
-    /** The bytes by which its indices exceed those of the chosen snapshot. */
-    private long gain(CatalogEntry newer) {
-        Map<String, Long> before = chosen.content().sizes();
-        return newer.content().sizes().entrySet().stream()
+    /** Whether its indices exceed those of the chosen snapshot by more than a quarter. */
+    private boolean hasGained(CatalogEntry newer, Function<SnapshotContent, Map<String, Long>> sizes) {
+        Map<String, Long> before = sizes.apply(chosen.content());
+        long gain = sizes.apply(newer.content()).entrySet().stream()
                 .filter(index -> !isScheduleNamed || before.containsKey(index.getKey()))
                 .mapToLong(index -> Math.max(0, index.getValue() - before.getOrDefault(index.getKey(), 0L)))
                 .sum();
+ return gain > before.values().stream().mapToLong(Long::longValue).sum() / 4;
     }
 }

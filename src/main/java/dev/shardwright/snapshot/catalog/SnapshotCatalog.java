@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.snapshot.SnapshotMetadata;
 import java.util.Collection;
 import java.util.Comparator;
 import java.time.Instant;
@@ -66,8 +67,14 @@ public final class SnapshotCatalog {
         }
         Optional<Set<String>> since = storage.since(start);
         return unreadable.stream()
-                .filter(listed -> since.map(uuids -> uuids.contains(listed.uuid())).orElse(true))
+                .filter(listed -> since.map(uuids -> uuids.contains(listed.uuid())).orElseGet(() -> !hasLaterRun(listed, start)))
                 .toList();
+    }
+
+    /** The names of the runs of a schedule are in the order of their times. */
+    private boolean hasLaterRun(ListedSnapshot listed, Instant latest) {
+        Optional<String> schedule = SnapshotMetadata.schedule(listed.name());
+        return schedule.isPresent() && newestFirst.stream().anyMatch(run -> run.schedule().equals(schedule) && !run.start().isAfter(latest) && run.name().compareTo(listed.name()) > 0);
     }
 
     private SnapshotContent content(String name) {

@@ -37,7 +37,8 @@ public final class SnapshotChoiceRule {
         this.catalog = catalog;
         this.wanted = wanted;
         this.inTime = catalog.newestFirst().stream()
-                .filter(snapshot -> !snapshot.isOfIlm() && (wanted.name().isPresent() || wanted.isInTime(snapshot)))
+                .filter(snapshot -> !snapshot.isOfIlm() || isOfNamedIndex(snapshot, wanted))
+.filter(snapshot -> wanted.name().isPresent() || wanted.isInTime(snapshot))
                 .toList();
         this.complete = inTime.stream().filter(CatalogEntry::isComplete).toList();
         this.backups = new ClusterBackupRule(complete);
@@ -49,6 +50,11 @@ public final class SnapshotChoiceRule {
         return wanted.name().map(rule::byName).orElseGet(rule::best);
     }
 
+    /** There can be thousands of snapshots of ILM. Each has its index in its name. */
+    private static boolean isOfNamedIndex(CatalogEntry ofIlm, WantedSnapshot wanted) {
+        return wanted.part().stream().flatMap(WantedSnapshot.Part::plainNames).anyMatch(index -> ofIlm.name().contains("-" + index + "-"));
+    }
+
     private SnapshotChoice byName(String name) {
         return inTime.stream()
                 .filter(snapshot -> snapshot.hasData() && snapshot.name().equals(name))
@@ -58,7 +64,7 @@ public final class SnapshotChoiceRule {
     }
 
     private SnapshotChoice best() {
-        if (wanted.before().isPresent() && wanted.time().isEmpty()) {
+        if (wanted.invalidTime().isPresent()) {
             return text.notATime();
         }
         Optional<CatalogEntry> newest = complete.stream().filter(this::isCandidate).findFirst();
@@ -83,7 +89,7 @@ public final class SnapshotChoiceRule {
                 && wanted.part().map(part -> part.isIn(snapshot)).orElseGet(() -> wanted.schedule().isPresent() || backups.isBackup(snapshot)));
     }
 
-    /** A snapshot of ILM can have the last copy of an index that a Restore names. */
+    /** A snapshot of ILM can have the last copy of an index that a pattern selects. */
     private Optional<SnapshotChoice> onlyOfIlm() {
         return catalog.newestFirst().stream()
                 .filter(snapshot -> !isRecovery() && snapshot.isOfIlm() && snapshot.isComplete() && wanted.isInTime(snapshot) && isCandidate(snapshot))
@@ -106,16 +112,17 @@ public final class SnapshotChoiceRule {
         return chosen;
     }
 
-    private boolean isWider(CatalogEntry one, CatalogEntry other) {
-        return width(one) > width(other);
+    /** A backup with exclusions gives way to no older snapshot. It displaces a newer run only if all indices are wanted. */
+    private boolean isWider(CatalogEntry older, CatalogEntry newer) {
+        return width(older, wanted.part().orElseThrow().hasAllIndices()) > width(newer, true);
     }
 
-    /** Highest for a known backup of the cluster, and lowest for a single Snapshot that is known to be of some indices. */
-    private int width(CatalogEntry snapshot) {
+    /** Highest for the whole cluster, and lowest for a single Snapshot that is known to be of some indices. */
+    private int width(CatalogEntry snapshot, boolean isBackupWhole) {
         if (!snapshot.recordsSelection()) {
             return 1;
         }
-        if (snapshot.isOfCluster() || backups.isBackup(snapshot)) {
+        if (snapshot.isOfCluster() || (isBackupWhole && backups.isBackup(snapshot))) {
             return 2;
         }
         return snapshot.schedule().isPresent() ? 1 : 0;

@@ -50,4 +50,10 @@ final class SnapshotContent {
         }
         return sizes.get();
     }
+
+    Map<String, Long> sizesOfApplications() {
+        Map<String, Long> some = new HashMap<>(sizes());
+        some.keySet().removeIf(index -> !isOfApplication(index));
+        return some;
+    }
 }

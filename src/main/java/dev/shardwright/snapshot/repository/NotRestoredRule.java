@@ -41,14 +41,15 @@ final class NotRestoredRule {
     /** The snapshots from which a cluster came back. What it had restored while it ran does not count. */
     private static List<CatalogEntry> sources(List<CatalogEntry> newestFirst, List<Marks.Restored> restores) {
         Instant lastSeen = newestFirst.getFirst().start();
-        List<String> names = restores.stream()
-                .filter(restore -> restore.isRecovery()
-                        || (restore.allIndices() && restore.startedAt().isAfter(lastSeen)))
-                .map(Marks.Restored::snapshot)
-                .toList();
         return newestFirst.stream()
-                .filter(snapshot -> names.contains(snapshot.name()))
+                .filter(snapshot -> restores.stream()
+                        .filter(restore -> restore.snapshot().equals(snapshot.name()))
+                        .anyMatch(restore -> restore.isRecovery() || (hasTakenAll(restore, snapshot) && restore.startedAt().isAfter(lastSeen))))
                 .toList();
+    }
+
+    private static boolean hasTakenAll(Marks.Restored restore, CatalogEntry snapshot) {
+        return restore.allIndices() && (restore.hiddenData() || snapshot.metadata(SnapshotMetadata.HIDDEN).isEmpty());
     }
 
     /**
@@ -78,7 +79,7 @@ final class NotRestoredRule {
 
     /**
      * An index that the source would have selected, and lacks, was deleted before the loss. That is not known of a name with
-     * a dot, or of one from a list of names: * does not select a hidden index.
+     * a dot, or of one from a list of names: in releases up to 8fb973cb, * selected no hidden index.
      */
     private static boolean hasIndicesOf(CatalogEntry source, CatalogEntry older) {
         boolean isWider = source.isOfCluster()

@@ -1,5 +1,10 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import java.util.stream.Stream;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import java.util.List;
 import java.util.Map;
@@ -41,18 +46,38 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
             return finish(withoutSnapshot(point, living));
         }
         return finish(switch (SnapshotChoiceRule.choose(catalog, WantedSnapshot.forRecovery(from(), isCopy()))) {
-            case SnapshotChoice.NoneFits(var why) -> stops(point, why);
-            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why).kept(candidates.stream().map(CatalogEntry::name).toList());
-            case SnapshotChoice.Taken taken -> restores(point, new LossRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
+            case SnapshotChoice.NoneFits(var why) -> stops(point, why).kept(keptBefore());
+            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why)
+                    // With one candidate, the rule has stopped before it compared any.
+                    .kept(Stream.concat(candidates.stream().map(CatalogEntry::name), candidates.size() == 1 ? keptBefore().stream() : Stream.empty()).distinct().toList());
+            case SnapshotChoice.Taken taken when isTooLarge(taken.snapshot().info()) -> stops(point, "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and " + taken.snapshot().describe() + " has more");
+            case SnapshotChoice.Taken taken -> restores(point, new UnsavedDataRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
         });
     }
 
-    /** What the last known point has kept stays kept. */
-    RecoveryPoint unknown(String why, Optional<RecoveryPoint> last) {
+    private static boolean isTooLarge(SnapshotInfo snapshot) {
+        return snapshot.indices().size() - snapshot.featureIndices().size() > RestoreSpec.MOST_INDICES;
+    }
+
+    /** A status that was lost may have kept any snapshot. */
+    RecoveryPoint notReadYet() {
+        return finish(point().outcome(RecoveryPoint.Outcome.Unknown).kept(List.of(RecoveryPoint.ALL)).message("the repository has not been read yet"));
+    }
+
+    /** What the last point has kept stays kept. */
+    RecoveryPoint unknown(String why) {
         return finish(point().outcome(RecoveryPoint.Outcome.Unknown)
-                .kept(last.map(RecoveryPoint::kept).orElse(List.of()))
-                .message("what a recovery would bring back is not known: " + why + last.filter(point -> !point.kept().isEmpty()).map(point -> ". Before, it would have used " + listed(point.kept())).orElse(""))
+                .kept(last().map(RecoveryPoint::kept).orElse(List.of(RecoveryPoint.ALL)))
+                .message("what a recovery would bring back is not known: " + why + sentence("Before, it would have used", keptBefore()))
                 .action("find out why the snapshots cannot be compared with the cluster: see status.recoveryPoint"));
+    }
+
+    Optional<RecoveryPoint> last() {
+        return Optional.ofNullable(repository.getStatus()).map(SnapshotRepositoryStatus::recoveryPoint);
+    }
+
+    private List<String> keptBefore() {
+        return last().map(RecoveryPoint::kept).filter(kept -> !kept.contains(RecoveryPoint.ALL)).orElse(List.of());
     }
 
     private RecoveryPointBuilder withoutSnapshot(RecoveryPointBuilder point, LivingData living) {
@@ -71,21 +96,21 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                 .action("check the backups: a recovery would stop and wait for you. See status.recoveryPoint, and " + PAGE);
     }
 
-    private RecoveryPointBuilder restores(RecoveryPointBuilder point, LossRule rule) {
+    private RecoveryPointBuilder restores(RecoveryPointBuilder point, UnsavedDataRule rule) {
         CatalogEntry chosen = rule.snapshot();
-        Map<LossRule.Cause, List<String>> losses = rule.losses();
-        List<String> missing = losses.get(LossRule.Cause.MISSING);
+        Map<UnsavedDataRule.Cause, List<String>> losses = rule.losses();
+        List<String> missing = losses.get(UnsavedDataRule.Cause.MISSING);
         return point.outcome(RecoveryPoint.Outcome.Restores)
                 .snapshot(chosen.name())
                 .startedAt(Timestamps.text(chosen.start()))
                 .kept(List.of(chosen.name()))
                 .missing(RecoveryPoint.Parts.of(missing))
-                .excluded(RecoveryPoint.Parts.of(losses.get(LossRule.Cause.EXCLUDED)))
-                .newer(RecoveryPoint.Parts.of(losses.get(LossRule.Cause.NEWER)))
+                .excluded(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.EXCLUDED)))
+                .newer(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.NEWER)))
                 .message("a recovery would go back to " + Timestamps.text(chosen.start()) + ", with snapshot " + ShortText.of(chosen.name(), 255)
                         + sentence("Missing", missing)
-                        + sentence("Excluded", losses.get(LossRule.Cause.EXCLUDED))
-                        + sentence("Newer than the snapshot", losses.get(LossRule.Cause.NEWER)))
+                        + sentence("Excluded", losses.get(UnsavedDataRule.Cause.EXCLUDED))
+                        + sentence("Newer than the snapshot", losses.get(UnsavedDataRule.Cause.NEWER)))
                 .action(isCopy() ? null : action(missing, Optional.ofNullable(point.unreadable())).orElse(null));
     }
 
@@ -108,7 +133,12 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                 .map(resource -> resource.getSpec().indices())
                 .distinct()
                 .filter(patterns -> SnapshotMetadata.selection(patterns).equals(snapshot.selection()))
-                .findFirst();
+                .findFirst()
+                // Releases up to 8fb973cb added the prefix of a drill to the patterns, and recorded those of the template.
+                .or(() -> resources.stream()
+                        .filter(run -> !snapshot.isOfCluster() && Labels.annotation(run, SnapshotMetadata.SELECTION).equals(Optional.of(snapshot.selection())))
+                        .map(run -> run.getSpec().indices())
+                        .findFirst());
     }
 
     private static String sentence(String beginning, List<String> names) {

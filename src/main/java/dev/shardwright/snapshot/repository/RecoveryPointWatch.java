@@ -48,9 +48,9 @@ final class RecoveryPointWatch {
         }
         RecoveryPointReport report = wanted.get();
         List<Snapshot> resources = references.snapshots(repository);
-        Optional<RecoveryPoint> last = Optional.ofNullable(repository.getStatus().recoveryPoint());
+        
         Optional<Occasion> occasion = Optional.of(new Occasion(report.request(), report.declared().isPresent(), repository.getStatus().verifiedAt(), ended(resources)));
-        if (last.isPresent() && occasion.equals(done)) {
+        if (report.last().isPresent() && occasion.equals(done)) {
             return Optional.empty();
         }
         if (run.now().isBefore(notBefore)) {
@@ -71,7 +71,7 @@ final class RecoveryPointWatch {
             if (failing.compareTo(PATIENCE) >= 0) {
                 // If the whole cluster is down, this ends the check, and the last point stays: it is needed most then.
                 cluster.ask(api -> api.repository(Registration.name(repository)));
-                write(run, report.unknown(e.getMessage(), last));
+                write(run, report.unknown(e.getMessage()));
             }
             Duration pause = Collections.min(List.of(failing.plus(PAUSE), PATIENCE));
             notBefore = run.now().plus(pause);
@@ -79,12 +79,20 @@ final class RecoveryPointWatch {
         }
     }
 
+    /** Called before the repository becomes ready, because retention begins then. */
+    void holdRetention(WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run, RepositoryReferences references) {
+        report(run.resource(), references).filter(report -> report.declared().isPresent() && report.last().isEmpty()).ifPresent(report -> {
+            done = Optional.empty();
+            write(run, report.notReadYet());
+        });
+    }
+
     /** A repository that has failed its check promises nothing. */
     SnapshotRepositoryStatus withdraw(SnapshotRepositoryStatus failed, SnapshotRepository repository, RepositoryReferences references) {
         done = Optional.empty();
         return report(repository, references)
                 .filter(any -> failed.recoveryPoint() != null)
-                .map(report -> report.unknown("SnapshotRepository " + repository.getMetadata().getName() + " is not ready", Optional.of(failed.recoveryPoint())))
+                .map(report -> report.unknown("SnapshotRepository " + repository.getMetadata().getName() + " is not ready"))
                 .map(point -> failed.toBuilder().recoveryPoint(point).build())
                 .orElse(failed);
     }

@@ -127,6 +127,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                     // The restore can bring back the cluster's copy of a doubt, which the check must see.
                     throw new FailedException(ConnectionReason.ClusterRestoring, RepositoryReport.RESTORING);
                 }
+                memory.recoveryPoint.holdRetention(run, references);
                 if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
                 } else {

@@ -18,11 +18,10 @@ record FailedRecoveries(TargetCluster cluster, Restore restore) {
                 .isEmpty()) {
             return;
         }
-        String prefix = "restore-"
-                + Restore.recoveryPrefix(restore.getSpec().clusterRef().name());
-        new Marks(cluster).all().forEach((name, text) -> {
-            RestoreRecord record =
-                    name.startsWith(prefix) ? RestoreMark.read(text).record() : null;
+        String prefix = Restore.recoveryPrefix(restore.getSpec().clusterRef().name());
+        RestoreMark.each(new Marks(cluster).all(), prefix).forEach(mark -> {
+            // The preflight check waits for a mark that cannot be read.
+            RestoreRecord record = mark.content().known().map(RestoreMark::record).orElse(null);
             if (record != null) {
                 Map<String, RestoreRecord.RestoredIndex> made = Copies.of(record.made());
                 CopyRemoval.delete(cluster, made.keySet(), index -> made.get(index.name())

@@ -35,7 +35,7 @@ record LatestSnapshot(String name, Optional<String> note) {
                 throw new FailedException(SnapshotReason.SnapshotNotGood, why + ", in a new Restore");
             }
             case SnapshotChoice.NoneFits(var why) -> {
-                if (wanted.before().isPresent() && wanted.time().isEmpty()) {
+                if (wanted.invalidTime().isPresent()) {
                     throw new FailedException(SnapshotReason.InvalidSpec, "spec.latest." + why);
                 }
                 yield new LatestSnapshot(newestAllowed(catalog, wanted, part).name(), Optional.empty());

@@ -116,11 +116,11 @@ final class PreflightCheck {
         NameConflicts conflicts = new NameConflicts(spec.conflict(), facts, counts, missing.keySet(), obstacles);
         List<IndexDetails> inTheWay = conflicts.check(chosen.targets(), chosen.streams());
         conflicts.checkPossibleMembers(chosen.possible());
-        if (chosen.targets().size() > RestoreRecord.MOST_INDICES) {
+        if (chosen.targets().size() > RestoreSpec.MOST_INDICES) {
             add(
                     SnapshotReason.TooManyIndices,
                     chosen.targets().size() + " indices are selected, and one Restore can restore at most "
-                            + RestoreRecord.MOST_INDICES
+                            + RestoreSpec.MOST_INDICES
                             + ": create several Restores with fewer indices each (spec.indices)");
         }
         if (spec.includeAliases()) {

@@ -24,9 +24,10 @@ import java.util.stream.Stream;
  * @param succeeded the result; null until it has ended
  * @param record the changes that must be set back; null after it has ended
  * @param allIndices true if it has ended, and had selected all indices under their own names; otherwise null
+ * @param hiddenData true if these included the hidden data; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record, Boolean allIndices) {
+record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record, Boolean allIndices, Boolean hiddenData) {
 
     /** A Restore is the same if its name, its snapshot and its indices are. */
     static String name(Restore restore) {
@@ -47,7 +48,7 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
     }
 
     static RestoreMark running(RestoreStatus status, RestoreRecord record) {
-        return new RestoreMark(record.place().snapshot(), status.startedAt(), null, record.withMarks(null), null);
+        return new RestoreMark(record.place().snapshot(), status.startedAt(), null, record.withMarks(null), null, null);
     }
 
     static RestoreMark ended(RestoreSpec spec, RestoreStatus status) {
@@ -55,14 +56,14 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
                 .filter(result -> result.getStatus().equals("True"))
                 .isPresent();
         boolean allIndices = spec.rename() == null
-                && (spec.indices().isEmpty() || Set.copyOf(spec.indices()).equals(Set.of("*", ".*")));
-        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null, allIndices ? true : null);
+                && Features.selectsAllIndices(spec);
+        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null, allIndices ? true : null, allIndices && !spec.indices().isEmpty() ? true : null);
     }
 
     /** The next attempt of a recovery needs the record of one that has failed. */
     RestoreMark forNextAttempt(Restore restore, RestoreRecord last) {
         return restore.purpose() == RestorePurpose.RECOVERY && !succeeded
-                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null), allIndices)
+                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null), allIndices, hiddenData)
                 : this;
     }
 
@@ -79,14 +80,6 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
 
     private boolean namesSnapshot() {
         return snapshot != null;
-    }
-
-    /** A mark that cannot be read has no record, so nothing is removed because of it. */
-    static RestoreMark read(String text) {
-        return new BoundedJson(BoundedJson.Limit.MARK)
-                .read(text, RestoreMark.class)
-                .known()
-                .orElse(new RestoreMark("", "", null, null, null));
     }
 
     void write(Restore restore, TargetCluster cluster) {

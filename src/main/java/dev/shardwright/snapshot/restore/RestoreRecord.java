@@ -43,9 +43,6 @@ record RestoreRecord(
         Map<String, RestoredIndex> made,
         Map<String, String> marks,
         Coverage more) {
-    /** The highest number of indices for which the record fits into a status. */
-    static final int MOST_INDICES = 10_000;
-
     RestoreRecord {
         names = List.copyOf(names);
         targets = Collections.unmodifiableMap(new TreeMap<>(targets));

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import java.util.stream.Collectors;
 import java.util.Comparator;
@@ -18,6 +19,16 @@ record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
     /** A hint costs a request for each snapshot that it looks at. */
     private static final int SEARCHED = 100;
 
+    @Override
+    public boolean hasAllIndices() {
+        return Features.selectsAllIndices(spec);
+    }
+
+    @Override
+    public Stream<String> plainNames() {
+        return new Expressions(spec.indices()).plainNames();
+    }
+
     /** Whether it has all that the spec names. A snapshot of only a feature is not a backup of the indices. */
     @Override
     public boolean isIn(CatalogEntry snapshot) {
@@ -27,15 +38,15 @@ record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
             return hasState;
         }
         Set<String> names = names(snapshot).collect(Collectors.toSet());
-        return spec.indices().isEmpty()
+        return hasAllIndices()
                 ? Features.hasOtherIndices(snapshot.info())
-                : new Expressions(spec.indices()).plainNames().allMatch(names::contains) && names.stream().anyMatch(this::isSelected);
+                : plainNames().allMatch(names::contains) && selected(snapshot).findAny().isPresent();
     }
 
     @Override
     public List<String> onlyIn(CatalogEntry one, CatalogEntry other) {
         Set<String> others = names(other).collect(Collectors.toSet());
-        return names(one).filter(name -> isSelected(name) && !others.contains(name)).sorted().toList();
+        return selected(one).filter(name -> !others.contains(name)).sorted().toList();
     }
 
     /** The end of a refusal: the snapshot that fits and is nearest by name, schedule and time. */
@@ -58,8 +69,10 @@ record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
                         : ". No other snapshot in the repository fits");
     }
 
-    private boolean isSelected(String name) {
-        return new Expressions(spec.indices()).selects(name, name.startsWith("."));
+    private Stream<String> selected(CatalogEntry snapshot) {
+        HiddenData hidden = HiddenData.in(snapshot.summary().metadata());
+        Expressions wanted = new Expressions(spec.indices());
+        return names(snapshot).filter(name -> wanted.selects(name, name.startsWith(".") || (hidden.has(name) && !spec.indices().contains(".*"))));
     }
 
     private static Stream<String> names(CatalogEntry snapshot) {

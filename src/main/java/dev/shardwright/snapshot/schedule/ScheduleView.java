@@ -100,7 +100,7 @@ record ScheduleView(
 
     /** Whether a recovery would take this run, or offer it. */
     boolean isNeededForRecovery(Run run) {
-        return recoveryPoint().filter(point -> run.nameInRepository().filter(point.kept()::contains).isPresent()).isPresent();
+        return recoveryPoint().filter(point -> run.nameInRepository().filter(point::keeps).isPresent()).isPresent();
     }
 
     /**

@@ -63,8 +63,9 @@ public record Marks(TargetCluster cluster) {
      *
      * @param isRecovery whether it was that of spec.restoreFrom
      * @param allIndices whether it is known to have selected all indices under their own names
+     * @param hiddenData whether these included the hidden data
      */
-    public record Restored(String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices) {}
+    public record Restored(String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices, boolean hiddenData) {}
 
     /**
      * The Restores that have succeeded in this cluster, or in one whose global state it has restored. A Restore whose mark is
@@ -80,7 +81,7 @@ public record Marks(TargetCluster cluster) {
                         summary.snapshot(),
                         Timestamps.parse(summary.startedAt()).orElse(Instant.EPOCH),
                         areAllKnown && OF_RECOVERY.matcher(mark.name()).matches(),
-                        areAllKnown && summary.allIndices()));
+                        areAllKnown && summary.allIndices(), summary.hiddenData()));
             }
         }
         return restores;
@@ -98,7 +99,7 @@ public record Marks(TargetCluster cluster) {
 
     /** The mark of a Restore without its record, which can be large. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Summary(String snapshot, String startedAt, boolean succeeded, boolean allIndices) {
+    record Summary(String snapshot, String startedAt, boolean succeeded, boolean allIndices, boolean hiddenData) {
         Summary {
             snapshot = Mark.line(Objects.requireNonNull(snapshot));
             startedAt = Mark.line(startedAt);

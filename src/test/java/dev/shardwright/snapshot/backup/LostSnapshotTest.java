@@ -146,4 +146,12 @@ class LostSnapshotTest {
                 .map(condition -> condition.getStatus() + " " + condition.getReason())
                 .orElseThrow();
     }
+
+    @Test
+    void newestSnapshotIsReadAlsoIfTheListTimesOut() {
+        cluster.hasFiles = false;
+        world.operator.lose("snapshotUuids");
+        check("True", "Verified");
+        assertThat(state()).isEqualTo("False SnapshotLost");
+    }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,5 +147,19 @@ class NotRestoredRuleTest {
                 .mapToObj(hour -> lost.run("hourly", hour, ALL, "orders=1"))
                 .toArray(FakeSnapshot[]::new));
         assertThat(earlier().notRestored()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoreByHandCountsOnlyWithTheHiddenData(boolean hasNamedIt) {
+        FakeSnapshot run = lost.run("nightly", 0, ALL, "orders=1 .items-1=1");
+        run.metadata.put(SnapshotMetadata.HIDDEN, ".*");
+        restored("all", run, 5);
+        if (hasNamedIt) {
+            lost.world.cluster.marks.replaceAll((name, mark) -> mark.replace("}", ",\"hiddenData\":true}"));
+            assertKeeps();
+        } else {
+            assertKeeps(run);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,5 +107,27 @@ class PoorNewestSnapshotTest {
         partial.indices.get("logs").lacking = true;
         lost.assertAsks("", complete, partial);
         assertThat(lost.choice("snapshot: " + partial.name).message()).contains("lacks shards of logs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost, *, orders=10", "lost, *, ''", "next, *, orders=10", "lost, * -logs, orders=10"})
+    void userSaysSinceWhenSnapshotsCount(String writer, String patterns, String left) {
+        lost.run("nightly", 0, ALL, "orders=10 logs=900");
+        lost.writer = writer;
+        FakeSnapshot smaller = lost.run("nightly", 24, patterns, left);
+        assertThat(lost.choice("").message()).contains("spec.restoreFrom.since to " + smaller.start);
+
+        String since = "since: '" + smaller.start + "'";
+        assertThat(lost.choice(since).snapshot()).isEqualTo(smaller.name);
+        lost.assertAsks(since, lost.run("nightly", 48, patterns, "orders=900"), lost.run("nightly", 72, patterns, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2025-13-01T00:00:00Z", "2035-01-01T00:00:00Z"})
+    void wrongTimeDoesNotMakeTheRepositoryEmpty(String since) {
+        lost.run("nightly", 0, ALL, "orders=10");
+        RecoveryChoice choice = lost.choice("since: '" + since + "'");
+        assertThat(choice).returns(null, RecoveryChoice::snapshot).returns(1, RecoveryChoice::snapshots);
+        assertThat(choice.message()).contains(since);
     }
 }

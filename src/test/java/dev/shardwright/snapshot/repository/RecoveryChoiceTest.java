@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.EXCLUDES;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
@@ -246,5 +247,16 @@ class RecoveryChoiceTest {
         RecoveryChoice choice = lost.choice("snapshot: before-the-release");
         assertThat(choice.snapshot()).isNull();
         assertThat(choice.message()).contains(manual.name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*, *", "*, * -cache-*", "logs-*, logs-*", "logs-*, *"})
+    void namedScheduleWasRenamedAndAllItsIndicesHaveExpired(String before, String after) {
+        lost.assertAsks("schedule: nightly", lost.run("nightly", 0, before, "logs-1=50"), lost.run("daily", 2000, after, "logs-83=50"));
+    }
+
+    @Test
+    void monitoringDataDoesNotHideAGain() {
+        lost.assertAsks("", lost.run("nightly", 0, ALL, "orders=10 .monitoring-es-8=5000"), lost.manual("import", 5, "orders", "orders=100"));
     }
 }

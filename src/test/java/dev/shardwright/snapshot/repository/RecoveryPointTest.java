@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import java.util.stream.Collectors;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import org.junit.jupiter.api.BeforeEach;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import java.time.Duration;
@@ -170,5 +172,30 @@ class RecoveryPointTest {
         IntStream.range(0, 10).forEach(check -> bucket.point(""));
         assertThat(current().unreadable().names()).containsExactly(runs.get(3).name);
         assertThat(current().snapshot()).isEqualTo(runs.getLast().name);
+    }
+
+    @Test
+    void repositoryWithoutAStatusKeepsAllUntilItHasChosen() {
+        FakeSnapshot full = run(0, ALL, "orders=500");
+        run(24, ALL, "");
+        bucket.point("");
+        assertThat(world.written).filteredOn(status -> status.verifiedAt() != null).isNotEmpty()
+                .allSatisfy(status -> assertThat(status.recoveryPoint().kept()).containsAnyOf("*", full.name));
+        assertThat(bucket.point("schedule: typo").kept()).contains(full.name).doesNotContain("*");
+    }
+
+    @Test
+    void runOfAnEarlierReleaseHasAlsoExcludedThePrefixOfItsDrill() {
+        String ofTemplate = SnapshotMetadata.selection(List.of("*", "-cache-*"));
+        run(10, NO_CACHE + " -drill-*", "orders=5").metadata.put(SnapshotMetadata.SELECTION, ofTemplate);
+        world.snapshots.getFirst().getMetadata().setAnnotations(Map.of(SnapshotMetadata.SELECTION, ofTemplate));
+        index("cache-1", 0);
+        assertThat(bucket.point("").missing()).isNull();
+    }
+
+    @Test
+    void snapshotWithTooManyIndicesForOneRestore() {
+        run(10, ALL, IntStream.rangeClosed(0, 10_000).mapToObj(i -> "i" + i + "=1").collect(Collectors.joining(" ")));
+        assertThat(bucket.point("").outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
     }
 }

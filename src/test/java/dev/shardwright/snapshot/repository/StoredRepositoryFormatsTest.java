@@ -72,8 +72,8 @@ class StoredRepositoryFormatsTest {
 
         assertThat(new Marks(FakeMarks.in(cluster)).restores())
                 .containsExactlyInAnyOrder(
-                        new Marks.Restored("nightly-0f3a9c1e", start, true, false),
-                        new Marks.Restored("nightly-0f3a9c1e", start, false, true));
+                        new Marks.Restored("nightly-0f3a9c1e", start, true, false, false),
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, false));
     }
 
     @ParameterizedTest

@@ -73,4 +73,12 @@ class UnreadableSnapshotsTest {
         lost.world.reconcileAfter(Duration.ofMinutes(11));
         assertThat(lost.world.resource.getStatus().doubt().snapshot()).isEqualTo(third.name);
     }
+
+    @Test
+    void namesOfRunsShowTheirOrderIfTheServerDoesNot() {
+        second.unreadable = true;
+        FakeSnapshot fourth = lost.run("nightly", 3, ALL, "orders=1");
+        fourth.unreadable = true;
+        assertThat(lost.choice("").message()).contains("may be newer: " + fourth.name + ". ");
+    }
 }

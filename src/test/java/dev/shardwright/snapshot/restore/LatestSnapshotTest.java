@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import java.util.stream.Stream;
 import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LatestSnapshotTest {
+    private static final Map<String, String> EXCLUDING = Map.of(SnapshotMetadata.SELECTION, "some", SnapshotMetadata.EXCLUDES, "true");
+
     private final List<SnapshotInfo> snapshots = new ArrayList<>();
 
     /** @param selected its spec.indices; null for a snapshot of another client */
@@ -59,12 +62,8 @@ class LatestSnapshotTest {
     @Test
     void scheduleWithAnExclusionIsChosenAsForARecovery() {
         taken("before-the-release", 1, List.of(), "orders", "cache-1");
-        Instant start = Instant.parse("2026-11-03T02:00:00Z");
-        FakeSnapshot run = new FakeSnapshot("nightly-20261103-020000-0a1b2c3d", Map.of(SnapshotMetadata.SELECTION, "some", SnapshotMetadata.EXCLUDES, "true"), start, start);
-        run.globalState = true;
-        run.indices.put("orders", new FakeIndex("orders", "orders", 1, Map.of()));
-        snapshots.add(run.info(Instant.MAX));
-        assertThat(chosen("").name()).isEqualTo(run.name);
+        String run = run("nightly", 3, EXCLUDING, "orders");
+        assertThat(chosen("").name()).isEqualTo(run);
         assertThat(chosen("").note().orElseThrow()).contains("also has cache-1");
     }
 
@@ -100,5 +99,38 @@ class LatestSnapshotTest {
         }
         assertThatThrownBy(() -> chosen("")).hasMessageContainingAll("started empty", "day1");
         assertThat(chosen("latest: {before: '1970-01-02T00:00:00Z'}").name()).isEqualTo("day1");
+    }
+
+    private String run(String schedule, int day, Map<String, String> metadata, String... indices) {
+        Instant start = Instant.parse("2026-11-%02dT02:00:00Z".formatted(day));
+        FakeSnapshot run = new FakeSnapshot("%s-202611%02d-020000-0a1b2c3d".formatted(schedule, day), metadata, start, start);
+        run.globalState = true;
+        Stream.of(indices).forEach(index -> run.indices.put(index, new FakeIndex(index, index, 1, Map.of())));
+        snapshots.add(run.info(Instant.MAX));
+        return run.name;
+    }
+
+    @Test
+    void ilmHasTheLastCopyOfANamedIndex() {
+        taken("nightly", 1, List.of(), "logs-000042", "orders");
+        String ofIlm = taken("2026.11.02-logs-000042-policy-k3tq_x9rsmyb7abcdefghi", 2, null, "logs-000042");
+        assertThat(chosen("indices: [logs-000042]").name()).isEqualTo(ofIlm);
+        assertThat(chosen("").name()).isEqualTo("nightly");
+    }
+
+    @Test
+    void scheduleOfTheWantedIndicesComesBeforeAnOlderOneWithAnExclusion() {
+        String nightly = run("nightly", 1, EXCLUDING, "orders-1", "orders-tmp", "products");
+        run("hourly", 1, Map.of(SnapshotMetadata.SELECTION, "orders"), "orders-1");
+        String hourly = run("hourly", 2, Map.of(SnapshotMetadata.SELECTION, "orders"), "orders-1");
+        assertThat(chosen("indices: [orders-*]").name()).isEqualTo(hourly);
+        assertThat(chosen("").name()).isEqualTo(nightly);
+    }
+
+    @Test
+    void hiddenIndexThatWouldNotBeRestoredDoesNotCount() {
+        run("nightly", 1, Map.of(SnapshotMetadata.SELECTION, "*", SnapshotMetadata.HIDDEN, "orders-a*"), "orders-1", "orders-audit");
+        String hourly = run("hourly", 2, Map.of(SnapshotMetadata.SELECTION, "orders"), "orders-1");
+        assertThat(chosen("indices: [orders-*]").name()).isEqualTo(hourly);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.kubernetes.status.Conditions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
@@ -87,15 +88,17 @@ class RestoreHiddenDataTest {
         assertThat(world.endsWith("Verified")).contains("in 101 indices");
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, false", "100, true"})
-    void theSizeOfTheSnapshotCountsOnlyIfLittleIsLeftOut(int orders, boolean isKnown) {
-        RestoreWorld world = world(".*,q*");
-        world.store("orders", orders);
+    @Test
+    void aRestoredFeatureMayWriteToItsIndicesAtOnce() {
+        RestoreWorld world = world(".*,q*", ALL, "featureStates: [transform]");
+        world.store(".transform-notifications-000002", 1);
         world.countStored();
-        world.endsWith("Verified");
-        assertThat(world.resource.getStatus().preflight().notes().contains("the size of the indices is not known"))
-                .isNotEqualTo(isKnown);
+        world.store(".transform-internal-007", 1);
+        FakeIndex system = world.cluster.stored.get(".transform-internal-007");
+        system.system = true;
+        system.feature = "transform";
+        world.cluster.stored.get(".transform-notifications-000002").write("later", "0");
+        assertThat(world.endsWith("PartlyVerified")).contains(".transform-notifications-000002");
     }
 
     @ParameterizedTest

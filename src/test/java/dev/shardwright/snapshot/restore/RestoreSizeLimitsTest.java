@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.RestoreSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Mismatch;
@@ -59,7 +60,7 @@ class RestoreSizeLimitsTest {
         Map<String, String> targets = new TreeMap<>();
         Map<String, Identity> inTheWay = new TreeMap<>();
         Map<String, RestoredIndex> made = new TreeMap<>();
-        for (int i = 0; i < RestoreRecord.MOST_INDICES; i++) {
+        for (int i = 0; i < RestoreSpec.MOST_INDICES; i++) {
             String name = "logs-of-a-service-with-a-long-name-2026.01.01-%06d".formatted(i) + "x".repeat(padding);
             targets.put(name, "restored-" + name);
             inTheWay.put("restored-" + name, new Identity(uuid(), uuid()));

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.verification;
 
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.fakes.FakeCatalog;
 import static dev.shardwright.snapshot.StoredSamples.assertWritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,15 +84,15 @@ class StoredSnapshotFormatsTest {
         assertWritten("metadata.selection.hidden", SnapshotMetadata.selection(List.of("*", ".*")));
         assertWritten("metadata.selection.except", SnapshotMetadata.selection(List.of("*", "-cache-*")));
         assertWritten("metadata.selection.some", SnapshotMetadata.selection(List.of("orders")));
-        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.default")))
+        assertThat(entry("selection", "metadata.selection.default").isOfCluster())
                 .isTrue();
-        assertThat(SnapshotMetadata.isOfCluster(snapshot(List.of(), "selection", "metadata.selection.some")))
+        assertThat(entry("selection", "metadata.selection.some").isOfCluster())
                 .isFalse();
     }
 
     @Test
     void exclusions() {
-        assertThat(SnapshotMetadata.hasOnlyExclusions(snapshot(List.of(), "excludes", "metadata.excludes")))
+        assertThat(entry("excludes", "metadata.excludes").hasOnlyExclusions())
                 .isTrue();
     }
 
@@ -176,5 +178,9 @@ class StoredSnapshotFormatsTest {
                 new SnapshotInfo.Shards(1, 1, 0),
                 List.of(),
                 metadata);
+    }
+
+    private CatalogEntry entry(String key, String sample) {
+        return FakeCatalog.of(List.of(snapshot(List.of(), key, sample))).newestFirst().getFirst();
     }
 }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * @param patterns the spec.indices with which it was taken; empty if no Snapshot resource tells them
  * @param isCopy whether the repository is read-only
  */
-record LossRule(CatalogEntry snapshot, Optional<List<String>> patterns, LivingData living, RestoreFrom from, boolean isCopy) {
+record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, LivingData living, RestoreFrom from, boolean isCopy) {
 
     /** Why something would not come back. Only the first needs a user. */
     enum Cause {
@@ -72,7 +72,7 @@ record LossRule(CatalogEntry snapshot, Optional<List<String>> patterns, LivingDa
         snapshot.names().forEach(lacking::remove);
         snapshot.info().indices().forEach(lacking::remove);
         Set<String> notExcluded = living.savedBy(Stream.concat(Stream.of("*"), patterns.orElse(List.of()).stream()).toList());
-        Set<String> arrived = patterns.map(this::alwaysSelected).orElse(Set.of());
+        Set<String> arrived = patterns.map(this::selectedBy).orElse(Set.of());
         Map<String, Instant> created = living.created();
         SortedMap<String, Cause> causes = new TreeMap<>();
         for (String name : lacking) {
@@ -86,14 +86,13 @@ record LossRule(CatalogEntry snapshot, Optional<List<String>> patterns, LivingDa
     }
 
     /**
-     * What each release saves for these patterns. If the snapshot lacks one of these, it came later, although a restored
-     * index keeps its first date.
+     * What the snapshot would have if it had existed then. A restored index keeps its first date, so the date does not show
+     * that. Releases up to 8fb973cb saved no hidden data.
      */
-    private Set<String> alwaysSelected(List<String> list) {
-        return Set.copyOf(Selection.of(new Expressions(list), living.indices(), living.streams(), true).names());
+    private Set<String> selectedBy(List<String> list) {
+        return snapshot.metadata(SnapshotMetadata.HIDDEN).isPresent() ? living.savedBy(list) : Set.copyOf(Selection.of(new Expressions(list), living.indices(), living.streams(), true).names());
     }
 
-    /** The indices of a snapshot are selected before they are counted. */
     private boolean isNewer(Instant created) {
         return !created.isBefore(snapshot.metadata(SnapshotMetadata.COUNTED).flatMap(Timestamps::parse).orElse(snapshot.start()));
     }
