@@ -23,6 +23,8 @@ class EsAnswers {
     /** The pods of the nodes, by name. */
     final Map<String, Pod> members = new TreeMap<>();
 
+    final StoredSnapshots snapshots = new StoredSnapshots();
+
     /** The body with which the only repository was registered; null before. */
     private volatile String repository;
 
@@ -66,7 +68,7 @@ class EsAnswers {
     Answer to(String method, String uri, String body) {
         String path = uri.replaceFirst("\\?.*", "");
         if (path.startsWith("/_snapshot/")) {
-            return repository(path.split("/", -1), body);
+            return repository(path.split("/", -1), uri, body);
         }
         if (!method.equals("GET")) {
             return error(405, NOT_SIMULATED, method);
@@ -94,8 +96,7 @@ class EsAnswers {
         };
     }
 
-    /** A repository without snapshots. */
-    private Answer repository(String[] path, String body) {
+    private Answer repository(String[] path, String uri, String body) {
         if (path.length == 3 && !body.isEmpty()) {
             repository = body;
             return ok("{\"acknowledged\":true}");
@@ -106,11 +107,10 @@ class EsAnswers {
         if (path.length == 3) {
             return ok("{\"" + path[2] + "\":" + repository + "}");
         }
-        return switch (path[3]) {
-            case "_verify" -> ok(nodes("\"verified\":true"));
-            case "_all" -> ok("{\"snapshots\":[]}");
-            default -> error(404, "snapshot_missing_exception", path[3]);
-        };
+        if (path.length > 4) {
+            return error(404, NOT_SIMULATED, path[4]);
+        }
+        return path[3].equals("_verify") ? ok(nodes("\"verified\":true")) : snapshots.get(path[3], uri);
     }
 
     /** @param shards the statistics of the shards of each node that has some, by its name */

@@ -59,6 +59,11 @@ record Headline(String section, String line, String what) {
                     "restart of 23 simulated nodes with 50,000 shard copies: CPU time of the operator"),
             new Headline("shards", "memory-peak", "50,000 simulated shard copies: peak memory of the operator"),
             new Headline(
+                    "catalog",
+                    "ratio",
+                    "choice among 1,000 simulated snapshots, without the time of the storage: time against 100, ratio"),
+            new Headline("catalog", "heap", "choice among 1,000 simulated snapshots of 3,000 indices: live heap"),
+            new Headline(
                     "zones",
                     "ratio",
                     "restart of 12 simulated data nodes zone by zone: time against one node at a time, ratio"),

@@ -1,12 +1,14 @@
 package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.OrdinaryIndices;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +45,6 @@ final class LargeCluster extends EsAnswers {
     private final Set<String> drained = new TreeSet<>();
     private long version;
     private String drainSetting;
-    private JsonNode snapshot;
 
     LargeCluster(String cluster, List<Pod> pods, int indices) {
         super(cluster, pods);
@@ -90,8 +91,13 @@ final class LargeCluster extends EsAnswers {
         String path = uri.replaceFirst("\\?.*", "");
         String[] parts = path.split("/", -1);
         JsonNode json = body.isEmpty() ? null : Serialization.unmarshal(body, JsonNode.class);
-        if (path.matches("/_snapshot/[^/]+/(?!_verify).+") && (json != null || snapshot != null)) {
-            return snapshot(parts[3], json);
+        if (path.matches("/_snapshot/[^/]+/(?!_verify).+") && json instanceof ObjectNode request) {
+            snapshots.add(
+                    parts[3],
+                    Instant.now(),
+                    indices * PRIMARIES,
+                    request.retain("indices", "metadata", "include_global_state"));
+            return DONE;
         }
         if (parts[1].startsWith("metrics-")) {
             return counts(parts[1], parts[2]);
@@ -217,18 +223,6 @@ final class LargeCluster extends EsAnswers {
         return ok(Stream.of(names.split(",|%2C", -1))
                 .map(index -> "\"%s\":{\"uuid\":\"%s\",\"shards\":{%s}}".formatted(index, indexUuid(index), shards))
                 .collect(Collectors.joining(",", "{" + ALL_SHARDS + ",\"indices\":{", "}}")));
-    }
-
-    private Answer snapshot(String name, JsonNode body) {
-        if (body != null) {
-            snapshot = body;
-            return DONE;
-        }
-        return ok("""
-                {"snapshots": [{"snapshot": "%s", "uuid": "u", "state": "SUCCESS", "indices": %s, "metadata": %s,
-                 "start_time_in_millis": 1000, "end_time_in_millis": 2000, "failures": [],
-                 "shards": {"total": %4$d, "successful": %4$d, "failed": 0}}]}
-                """.formatted(name, snapshot.get("indices"), snapshot.get("metadata"), indices * PRIMARIES));
     }
 
     private static String index(int number) {

@@ -15,6 +15,7 @@ final class Sections {
                 new EckSection(),
                 new StartSection(),
                 new ShardsSection(),
+                new CatalogSection(),
                 new PreviewSection());
     }
 

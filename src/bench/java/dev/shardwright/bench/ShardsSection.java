@@ -87,6 +87,14 @@ final class ShardsSection implements Section {
         resources.apply(
                 "SnapshotRepository", "backups", "clusterRef: {name: " + cluster.name() + "}\ns3: {bucket: backups}\n");
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", TIMEOUT);
+        // The first recovery point lists all indices. That must not count as work for the snapshot.
+        FastWaiting.until(
+                "a recovery point",
+                () -> resources
+                                .get(SnapshotRepository.class, "backups")
+                                .getStatus()
+                                .recoveryPoint()
+                        != null);
         timed(operator, "snapshot", "snapshot, each index counted before and after", () -> resources
                 .apply("Snapshot", "all", "repositoryRef: {name: backups}\n")
                 .await(Snapshot.class, "all", "Succeeded", "True", "Completed", TIMEOUT));

@@ -15,6 +15,8 @@ import dev.shardwright.elasticsearch.security.HttpSecurity;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.Labels;
@@ -103,6 +105,17 @@ class SimulatedAnswersTest {
             assertThat(value(Outcome.required(api.snapshot("backups", "all")))).isEmpty();
             answers.to("PUT", "/_snapshot/backups/all", "{\"indices\": [\"logs\"], \"metadata\": {}}");
             assertThat(value(Outcome.required(api.snapshot("backups", "all")))).isPresent();
+            assertThat(value(Outcome.required(api.listSnapshots("backups"))))
+                    .map(ListedSnapshot::name)
+                    .containsExactly("all");
+            assertThat(value(Outcome.required(api.snapshotSummaries("backups", List.of("gone", "all")))))
+                    .map(SnapshotSummary::name)
+                    .containsExactly("all");
+            assertThat(value(Outcome.required(api.snapshot("backups", "gone")))).isEmpty();
+            assertThat(value(Outcome.required(api.indexSizes("backups", "all"))))
+                    .containsOnlyKeys("logs");
+            assertThat(value(Outcome.required(api.listIndices())).readable()).hasSize(INDICES);
+            assertThat(value(api.dataStreams())).isEmpty();
         }
     }
 
@@ -119,6 +132,8 @@ class SimulatedAnswersTest {
         }
         try (HttpData api = TestClients.data(target)) {
             assertRegistered(api);
+            assertThat(value(Outcome.required(api.listIndices())).readable()).isEmpty();
+            assertThat(value(api.dataStreams())).isEmpty();
         }
         try (HttpSecurity api = new HttpSecurity(target)) {
             assertThat(value(api.roles(List.of(FleetAnswers.ROLE)))).containsKey(FleetAnswers.ROLE);

@@ -1,0 +1,119 @@
+package dev.shardwright.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.shardwright.connection.ClusterEndpoint;
+import dev.shardwright.connection.LinkState;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.data.HttpData;
+import dev.shardwright.elasticsearch.target.Endpoint;
+import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.snapshot.catalog.SnapshotChoice;
+import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import org.jboss.logmanager.LogContext;
+
+/** Chooses among {@link HourlySnapshots} as a recovery does. As a process, it measures without the heap of the server. */
+final class CatalogClient implements AutoCloseable {
+    private static final int WARM_UP = 3;
+    private static final int PAIRS = 9;
+    private static final double TIMES_A_TENTH = 3;
+    private static final WantedSnapshot BEST =
+            new WantedSnapshot(Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
+
+    private final LinkState link;
+    private final HttpData connection;
+
+    CatalogClient(int port) {
+        Target target = new Target(
+                List.of(new Endpoint("es", "127.0.0.1", port)), false, "op", "pw", List.of(), Optional.empty());
+        link = new LinkState.Usable(new ClusterEndpoint("bench/logs", target));
+        connection = new HttpData(target);
+    }
+
+    /** The arguments are the ports of the large and the small repository, and the file for the lines. */
+    public static void main(String[] arguments) throws IOException {
+        LogContext.getLogContext().getLogger("").setLevel(Level.WARNING);
+        try (CatalogClient large = new CatalogClient(Integer.parseInt(arguments[0]));
+                CatalogClient small = new CatalogClient(Integer.parseInt(arguments[1]))) {
+            for (int run = 0; run < WARM_UP; run++) {
+                large.firstChoice();
+            }
+            List<Line> lines = new ArrayList<>(Pairs.measure(PAIRS, large::firstChoice, small::firstChoice)
+                    .lines(
+                            "",
+                            "first choice, with a server that needs no time for a file",
+                            "the same with a tenth of the snapshots",
+                            TIMES_A_TENTH));
+            lines.addAll(large.heap());
+            new JsonMapper().writeValue(Path.of(arguments[2]).toFile(), lines);
+        }
+    }
+
+    void choose(SnapshotCatalogReader reader) {
+        choose(reader, () -> {});
+    }
+
+    private void choose(SnapshotCatalogReader reader, Runnable beforeRequest) {
+        TargetCluster cluster = new TargetClusters(any -> {
+                    beforeRequest.run();
+                    return connection;
+                })
+                .at(() -> link, () -> {});
+        String repository = HourlySnapshots.REPOSITORY;
+        SnapshotCatalog catalog =
+                reader.read(cluster, repository, cluster.require(api -> api.listSnapshots(repository)));
+        assertThat(catalog.unreadable()).isEmpty();
+        assertThat(SnapshotChoiceRule.choose(catalog, BEST))
+                .isInstanceOfSatisfying(
+                        SnapshotChoice.Taken.class,
+                        taken -> assertThat(taken.snapshot().name()).isEqualTo(HourlySnapshots.name(0)));
+    }
+
+    private double firstChoice() {
+        return FastWaiting.seconds(() -> choose(new SnapshotCatalogReader()));
+    }
+
+    private List<Line> heap() {
+        List<Double> during = new ArrayList<>();
+        SnapshotCatalogReader reader = new SnapshotCatalogReader();
+        choose(reader, () -> during.add(liveHeap()));
+        double peak = Collections.max(during);
+        double after = liveHeap();
+        reader.forget();
+        double kept = after - liveHeap();
+        return List.of(
+                Line.of("heap", "live heap between its requests, peak", peak, "MB"),
+                Line.of(
+                        "heap-share",
+                        "the same against the default heap",
+                        peak * 1e6 / Runtime.getRuntime().maxMemory(),
+                        "",
+                        Goal.atMost(1)),
+                Line.of("heap-kept", "heap that the reader keeps afterwards", kept, "MB"));
+    }
+
+    private static double liveHeap() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed() / 1e6;
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}
