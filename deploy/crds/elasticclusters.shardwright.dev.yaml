@@ -39,6 +39,22 @@ spec:
           type: string
           jsonPath: .status.clusterUUID
           priority: 1
+        - name: Recovery
+          type: string
+          jsonPath: .status.recoveryPoint.outcome
+          priority: 1
+        - name: Snapshot
+          type: string
+          jsonPath: .status.recoveryPoint.snapshot
+          priority: 1
+        - name: Snapshot age
+          type: date
+          jsonPath: .status.recoveryPoint.startedAt
+          priority: 1
+        - name: Missing
+          type: integer
+          jsonPath: .status.recoveryPoint.missing.count
+          priority: 1
         - name: Waiting for
           type: string
           jsonPath: .status.waitingFor
@@ -1043,11 +1059,21 @@ spec:
                         - message: "this is not a valid name of a Kubernetes object:\
                             \ use only lower-case letters, digits, - and ."
                           rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                    since:
+                      description: Snapshots that began before this time are neither
+                        restored nor compared. Set it after you have deleted or excluded
+                        most data on purpose. It can stay in the manifest.
+                      maxLength: 40
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "restoreFrom.since needs date, time and zone, for\
+                            \ example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00"
+                          rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
                     snapshot:
-                      description: "Name of the complete snapshot to restore, as it\
-                        \ is in the repository. It overrides schedule and before.\
-                        \ Remove it after the recovery, or the next one also goes\
-                        \ back to this snapshot."
+                      description: "Name of the snapshot to restore, as it is in the\
+                        \ repository. It overrides schedule, before and since. Remove\
+                        \ it after the recovery, or the next one also goes back to\
+                        \ this snapshot."
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -1508,6 +1534,10 @@ spec:
                   description: What spec.restoreFrom has done. Absent if the cluster
                     has formed without it.
                   properties:
+                    failedAttempts:
+                      description: "How many of its Restores have failed. After each,\
+                        \ the snapshot is chosen anew."
+                      type: integer
                     message:
                       description: "The progress and the time left, or the result."
                       type: string
@@ -1525,6 +1555,108 @@ spec:
                         - StartedEmpty
                         - Waiting
                       type: string
+                  type: object
+                recoveryPoint:
+                  description: "What a recovery would bring back if the cluster were\
+                    \ lost now. Absent during a recovery, and if the cluster has neither\
+                    \ spec.restoreFrom nor a writable SnapshotRepository."
+                  properties:
+                    action:
+                      description: What you should do before a loss. Absent if nothing
+                        is needed.
+                      type: string
+                    excluded:
+                      description: "What would not come back, because a manifest excludes\
+                        \ it."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    kept:
+                      description: "The snapshots that spec.restoreFrom would take\
+                        \ or offer. No retention deletes them. * stands for all, until\
+                        \ the repository has been read."
+                      items:
+                        type: string
+                      type: array
+                    message:
+                      description: The result in words.
+                      type: string
+                    missing:
+                      description: "What would not come back, although nobody has\
+                        \ excluded it."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    newer:
+                      description: "What would not come back, because it is newer\
+                        \ than the snapshot."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    newest:
+                      description: The newest complete snapshot that the repository
+                        had at this decision.
+                      type: string
+                    outcome:
+                      description: "Restores: it would take the snapshot. Stops: it\
+                        \ would wait for a user. StartsEmpty: the repository has no\
+                        \ snapshot, or the cluster has no spec.restoreFrom. Unknown:\
+                        \ the repository or the cluster could not be read."
+                      enum:
+                        - Restores
+                        - StartsEmpty
+                        - Stops
+                        - Unknown
+                      type: string
+                    repository:
+                      description: The SnapshotRepository from which the recovery
+                        would restore.
+                      type: string
+                    request:
+                      description: Digest of the cluster UUID and of spec.restoreFrom.
+                      type: string
+                    snapshot:
+                      description: "The snapshot that it would take, by its name in\
+                        \ the repository."
+                      type: string
+                    startedAt:
+                      description: When that snapshot began (RFC 3339). Later changes
+                        would be lost.
+                      type: string
+                    unreadable:
+                      description: "The snapshots that were skipped, because they\
+                        \ cannot be read."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
                   type: object
                 snapshotsRunningSince:
                   description: "Since when snapshots or restores run without a pause\

@@ -205,7 +205,9 @@ spec:
                 indices:
                   description: "Indices and data streams of the snapshot: names, and\
                     \ patterns with * and a leading - to leave some out. Default:\
-                    \ all. [\"-*\"] restores only featureStates and the global state."
+                    \ all, except hidden ones that the Snapshot did not name. [\"\
+                    *\", \".*\"] restores these too. [\"-*\"] restores only featureStates\
+                    \ and the global state."
                   items:
                     type: string
                     maxLength: 255

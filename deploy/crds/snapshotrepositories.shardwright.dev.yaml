@@ -553,6 +553,11 @@ spec:
                       description: When the newest snapshot with an error began (RFC
                         3339). Reading an older one proves nothing.
                       type: string
+                    unreadableMark:
+                      description: "Which copy of a doubt in the cluster cannot be\
+                        \ read, and what to do. All snapshots are in doubt while it\
+                        \ exists."
+                      type: string
                     uuid:
                       description: "UUID in the storage location, if it is known."
                       type: string
@@ -625,6 +630,10 @@ spec:
                     counted:
                       description: Whether it carries the numbers of its documents.
                       type: boolean
+                    failedAttempts:
+                      description: How many Restores of the recovery had failed when
+                        the repository was read.
+                      type: integer
                     featureStates:
                       description: Its features.
                       items:
@@ -634,14 +643,18 @@ spec:
                       description: Whether it has the global state.
                       type: boolean
                     leftOut:
-                      description: Its hidden data streams that the new cluster has
-                        created by itself.
+                      description: No longer set. The result of the Restore names
+                        what it has left out.
                       items:
                         type: string
                       type: array
                     message:
                       description: "Why none fits, or what to know about the choice."
                       type: string
+                    partial:
+                      description: Whether it lacks shards. Such a snapshot is restored
+                        only by its name.
+                      type: boolean
                     request:
                       description: Digest of the cluster UUID and of spec.restoreFrom.
                       type: string
@@ -652,6 +665,107 @@ spec:
                       description: "How many snapshots the repository has, in any\
                         \ state."
                       type: integer
+                  type: object
+                recoveryPoint:
+                  description: What a recovery of its cluster from this repository
+                    would bring back now.
+                  properties:
+                    action:
+                      description: What you should do before a loss. Absent if nothing
+                        is needed.
+                      type: string
+                    excluded:
+                      description: "What would not come back, because a manifest excludes\
+                        \ it."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    kept:
+                      description: "The snapshots that spec.restoreFrom would take\
+                        \ or offer. No retention deletes them. * stands for all, until\
+                        \ the repository has been read."
+                      items:
+                        type: string
+                      type: array
+                    message:
+                      description: The result in words.
+                      type: string
+                    missing:
+                      description: "What would not come back, although nobody has\
+                        \ excluded it."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    newer:
+                      description: "What would not come back, because it is newer\
+                        \ than the snapshot."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    newest:
+                      description: The newest complete snapshot that the repository
+                        had at this decision.
+                      type: string
+                    outcome:
+                      description: "Restores: it would take the snapshot. Stops: it\
+                        \ would wait for a user. StartsEmpty: the repository has no\
+                        \ snapshot, or the cluster has no spec.restoreFrom. Unknown:\
+                        \ the repository or the cluster could not be read."
+                      enum:
+                        - Restores
+                        - StartsEmpty
+                        - Stops
+                        - Unknown
+                      type: string
+                    repository:
+                      description: The SnapshotRepository from which the recovery
+                        would restore.
+                      type: string
+                    request:
+                      description: Digest of the cluster UUID and of spec.restoreFrom.
+                      type: string
+                    snapshot:
+                      description: "The snapshot that it would take, by its name in\
+                        \ the repository."
+                      type: string
+                    startedAt:
+                      description: When that snapshot began (RFC 3339). Later changes
+                        would be lost.
+                      type: string
+                    unreadable:
+                      description: "The snapshots that were skipped, because they\
+                        \ cannot be read."
+                      properties:
+                        count:
+                          description: How many there are.
+                          type: integer
+                        names:
+                          description: The first 20 of them.
+                          items:
+                            type: string
+                          type: array
+                      type: object
                   type: object
                 registered:
                   description: "Digest of the last registration. When it changes,\

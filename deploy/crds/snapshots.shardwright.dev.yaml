@@ -92,10 +92,10 @@ spec:
                 indices:
                   description: "Indices and data streams: names, and patterns with\
                     \ * and a leading - to leave some out. Hidden ones are included\
-                    \ only by their name, or by a pattern that begins with a dot.\
-                    \ System indices are never included by name or pattern, but by\
-                    \ featureStates. Default: all indices that are not hidden, and\
-                    \ all data streams except those of Elasticsearch itself."
+                    \ by their name, or by a pattern that begins with a dot. System\
+                    \ indices are never included by name or pattern, but by featureStates.\
+                    \ The default, and the entry *, select all data of users, also\
+                    \ hidden data, without the logs of Elasticsearch itself."
                   items:
                     type: string
                     maxLength: 255

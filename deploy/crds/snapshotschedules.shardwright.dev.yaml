@@ -75,7 +75,7 @@ spec:
                   properties:
                     indices:
                       description: "Indices and data streams to restore. Default:\
-                        \ all in the snapshot."
+                        \ as for a Restore."
                       items:
                         type: string
                         maxLength: 255
@@ -95,9 +95,9 @@ spec:
                       properties:
                         prefix:
                           default: drill-
-                          description: "Prefix of their names. Default drill-. Do\
-                            \ not use this prefix for other indices: after the drill,\
-                            \ restored indices with this prefix are deleted."
+                          description: Tells the copies of several schedules in one
+                            cluster apart. Their names begin with shardwright-drill-
+                            and a digest of this text. Default drill-.
                           maxLength: 50
                           minLength: 3
                           type: string
@@ -345,11 +345,11 @@ spec:
                         indices:
                           description: "Indices and data streams: names, and patterns\
                             \ with * and a leading - to leave some out. Hidden ones\
-                            \ are included only by their name, or by a pattern that\
-                            \ begins with a dot. System indices are never included\
-                            \ by name or pattern, but by featureStates. Default: all\
-                            \ indices that are not hidden, and all data streams except\
-                            \ those of Elasticsearch itself."
+                            \ are included by their name, or by a pattern that begins\
+                            \ with a dot. System indices are never included by name\
+                            \ or pattern, but by featureStates. The default, and the\
+                            \ entry *, select all data of users, also hidden data,\
+                            \ without the logs of Elasticsearch itself."
                           items:
                             type: string
                             maxLength: 255

@@ -31,8 +31,8 @@ final class CatalogClient implements AutoCloseable {
     private static final int WARM_UP = 3;
     private static final int PAIRS = 9;
     private static final double TIMES_A_TENTH = 3;
-    private static final WantedSnapshot BEST =
-            new WantedSnapshot(Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
+    private static final WantedSnapshot BEST = new WantedSnapshot(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
 
     private final LinkState link;
     private final HttpData connection;

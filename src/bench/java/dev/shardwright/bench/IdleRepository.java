@@ -2,7 +2,7 @@ package dev.shardwright.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.snapshot.RecoveryPoint;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.fakes.FakeElasticsearch;

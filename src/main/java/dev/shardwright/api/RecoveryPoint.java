@@ -18,7 +18,7 @@ public record RecoveryPoint(
 
         @JsonPropertyDescription("Restores: it would take the snapshot. Stops: it would wait for a user. StartsEmpty:"
                 + " the repository has no snapshot, or the cluster has no spec.restoreFrom."
- + " Unknown: the repository or the cluster could not be read.")
+                + " Unknown: the repository or the cluster could not be read.")
         Outcome outcome,
 
         @JsonPropertyDescription("The snapshot that it would take, by its name in the repository.")
@@ -31,7 +31,7 @@ public record RecoveryPoint(
         String newest,
 
         @JsonPropertyDescription("The snapshots that spec.restoreFrom would take or offer. No retention deletes them."
- + " * stands for all, until the repository has been read.")
+                + " * stands for all, until the repository has been read.")
         List<String> kept,
 
         @JsonPropertyDescription("What would not come back, although nobody has excluded it.")

@@ -1,7 +1,5 @@
 package dev.shardwright.api;
 
-import java.util.Objects;
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.snapshot.ObjectName;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -9,6 +7,8 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Objects;
+import java.util.Set;
 
 /** Where a cluster that forms on empty volumes gets its data. */
 public record RestoreFrom(
@@ -33,7 +33,9 @@ public record RestoreFrom(
         String before,
 
         @Size(max = 40)
-        @ValidationRule(value = RestoreSpec.Latest.TIME, message = "restoreFrom.since" + RestoreSpec.Latest.TIME_MESSAGE)
+        @ValidationRule(
+                value = RestoreSpec.Latest.TIME,
+                message = "restoreFrom.since" + RestoreSpec.Latest.TIME_MESSAGE)
         @JsonPropertyDescription("Snapshots that began before this time are neither restored nor compared. Set it after"
                 + " you have deleted or excluded most data on purpose. It can stay in the manifest.")
         String since,
@@ -63,7 +65,8 @@ public record RestoreFrom(
 
     /** What a cluster without this field would ask of a repository. */
     public static RestoreFrom defaults(HasMetadata repository) {
-        return new RestoreFrom(new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null, null);
+        return new RestoreFrom(
+                new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null, null);
     }
 
     /** @param isCopy whether the repository is read-only */
@@ -73,7 +76,8 @@ public record RestoreFrom(
 
     /** @param isCopy whether the repository is read-only */
     public boolean restoresFeature(String feature, boolean isCopy) {
-        return Objects.requireNonNullElse(includeSecurity, !isCopy) || !Set.of("security", "fleet").contains(feature);
+        return Objects.requireNonNullElse(includeSecurity, !isCopy)
+                || !Set.of("security", "fleet").contains(feature);
     }
 
     public boolean names(HasMetadata repository) {

@@ -1,10 +1,10 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;

@@ -2,8 +2,8 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
@@ -29,11 +29,11 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
         Optional<String> uuid = result.plan().bootstrap().uuid();
         if (!result.awaitsData()) {
             ClusterRecoveryPoint rule = new ClusterRecoveryPoint(
-                            Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
- Optional<RecoveryPoint> point = rule.among(repositories);
+                    Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
+            Optional<RecoveryPoint> point = rule.among(repositories);
             return new StatusAdditions(
                     AwaitedData.recorded(cluster),
- point.map(rule::forStatus),
+                    point.map(rule::forStatus),
                     Optional.empty(),
                     BackupAdvice.of(cluster, uuid, repositories, point),
                     result.hasLostMasters() ? Optional.of(BackupAdvice.newest(point, repositories)) : Optional.empty());

@@ -2,10 +2,10 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryPoint.Outcome;
 import dev.shardwright.api.RecoveryPointBuilder;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.kubernetes.Timestamps;
@@ -47,7 +47,11 @@ record ClusterRecoveryPoint(Optional<RestoreFrom> from, Optional<String> uuid, b
 
     /** Whatever a repository offers, the same manifests do not restore it without spec.restoreFrom. */
     RecoveryPoint forStatus(RecoveryPoint point) {
-        return from.isPresent() ? point : RecoveryPointBuilder.builder(point).outcome(Outcome.StartsEmpty).build();
+        return from.isPresent()
+                ? point
+                : RecoveryPointBuilder.builder(point)
+                        .outcome(Outcome.StartsEmpty)
+                        .build();
     }
 
     private RecoveryPoint of(SnapshotRepository repository, RestoreFrom wanted) {

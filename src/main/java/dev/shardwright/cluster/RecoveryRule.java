@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The next step of a cluster that waits for the data of spec.restoreFrom. It has no side effects.
@@ -45,7 +44,6 @@ record RecoveryRule(
     /** A restore also fails if a node stops or the storage is away. */
     private static final int ATTEMPTS = 3;
 
-    
     private static final String SUCCEEDED = "Succeeded";
     private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom";
 
@@ -106,7 +104,10 @@ record RecoveryRule(
                 .map(choice -> follow(choice, from, repository))
                 .orElseGet(() -> step(
                         State.Waiting,
-                        "SnapshotRepository " + from.repositoryRef().name() + (failedAttempts() == 0 ? " has not been read yet" : " is read again after a failed attempt")
+                        "SnapshotRepository " + from.repositoryRef().name()
+                                + (failedAttempts() == 0
+                                        ? " has not been read yet"
+                                        : " is read again after a failed attempt")
                                 + Conditions.find(repository, "Ready")
                                         .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
                                         .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
@@ -137,7 +138,9 @@ record RecoveryRule(
     }
 
     private int failedAttempts() {
-        return (int) restores.stream().filter(restore -> restore.hasFinished() && !Conditions.isTrue(restore, SUCCEEDED)).count();
+        return (int) restores.stream()
+                .filter(restore -> restore.hasFinished() && !Conditions.isTrue(restore, SUCCEEDED))
+                .count();
     }
 
     private Step follow(RecoveryChoice choice, RestoreFrom from, SnapshotRepository repository) {
@@ -187,7 +190,8 @@ record RecoveryRule(
         boolean isReplaced = !choice.snapshot().equals(failed.getSpec().snapshot());
         return repository.getStatus().doubt() == null
                 && Conditions.find(failed, SUCCEEDED)
-                        .filter(result -> SnapshotReason.RestoreFailed.isOf(result) || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
+                        .filter(result -> SnapshotReason.RestoreFailed.isOf(result)
+                                || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
                         .isPresent();
     }
 
@@ -205,7 +209,7 @@ record RecoveryRule(
     }
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
-        
+
         Restore restore = new Restore();
         restore.setMetadata(Ownership.metadata(cluster, name).build());
         restore.setSpec(RestoreSpecBuilder.builder()
@@ -218,7 +222,7 @@ record RecoveryRule(
                         .filter(feature -> from.restoresFeature(feature, isCopy))
                         .toList())
                 .partial(choice.partial())
-.lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
+                .lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
                 .verification(choice.counted() ? Verification.Counts : Verification.None)
                 .build());
         return restore;
@@ -248,7 +252,8 @@ record RecoveryRule(
     }
 
     private RecoveryStatus status(State state, String restore, String message) {
-        return new RecoveryStatus(state, restore, message, state.isOpen() && failedAttempts() > 0 ? failedAttempts() : null);
+        return new RecoveryStatus(
+                state, restore, message, state.isOpen() && failedAttempts() > 0 ? failedAttempts() : null);
     }
 
     private Step step(State state, String message, boolean isBlocked) {
@@ -256,7 +261,6 @@ record RecoveryRule(
     }
 
     private Step step(State state, Restore restore, String message, boolean isBlocked) {
-        return new Step(
-                status(state, restore.getMetadata().getName(), message), isBlocked, Optional.empty());
+        return new Step(status(state, restore.getMetadata().getName(), message), isBlocked, Optional.empty());
     }
 }

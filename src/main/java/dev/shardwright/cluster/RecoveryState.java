@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param isOpen whether the data is not back yet
  * @param declared spec.restoreFrom, which the next recovery would follow
  */
-public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored, Optional<RestoreFrom> declared, int failedAttempts) {
+public record RecoveryState(
+        Optional<RestoreFrom> from,
+        boolean isOpen,
+        boolean isRestored,
+        Optional<RestoreFrom> declared,
+        int failedAttempts) {
     public static final RecoveryState NONE = new RecoveryState(Optional.empty(), false, false);
 
     public RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
@@ -33,8 +38,11 @@ public record RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean 
                                 .recovery()
                                 .filter(recovery -> recovery.state() == RecoveryStatus.State.Restored)
                                 .isPresent(),
- Optional.ofNullable(result.cluster().getSpec().restoreFrom()),
- result.additions().recovery().map(RecoveryStatus::failedAttempts).orElse(0));
+                Optional.ofNullable(result.cluster().getSpec().restoreFrom()),
+                result.additions()
+                        .recovery()
+                        .map(RecoveryStatus::failedAttempts)
+                        .orElse(0));
     }
 
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */

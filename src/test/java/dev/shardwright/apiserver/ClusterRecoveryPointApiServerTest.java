@@ -3,9 +3,9 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryPointBuilder;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import dev.shardwright.cluster.RecoveryState;

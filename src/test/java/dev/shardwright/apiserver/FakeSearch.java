@@ -350,10 +350,12 @@ final class FakeSearch implements AutoCloseable {
         }
         if (name.equals("_all") || name.contains(",")) {
             List<String> names = List.of(name.split(",", -1));
-            return ok(Map.of("snapshots", cluster.snapshots.values().stream()
-                    .filter(one -> name.equals("_all") || names.contains(one.name))
-                    .map(one -> info(one.info(cluster.clock.instant())))
-                    .toList()));
+            return ok(Map.of(
+                    "snapshots",
+                    cluster.snapshots.values().stream()
+                            .filter(one -> name.equals("_all") || names.contains(one.name))
+                            .map(one -> info(one.info(cluster.clock.instant())))
+                            .toList()));
         }
         FakeSnapshot snapshot = cluster.snapshots.get(name);
         if (snapshot == null) {

@@ -2,10 +2,10 @@ package dev.shardwright.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.RepositoryRef;
-import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryPoint.Outcome;
+import dev.shardwright.api.RepositoryRef;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;

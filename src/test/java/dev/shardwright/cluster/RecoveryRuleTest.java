@@ -104,15 +104,19 @@ class RecoveryRuleTest {
     @ParameterizedTest
     @CsvSource({"RestoreFailed", "SnapshotMissing"})
     void eachAttemptChoosesAnew(String reason) {
-        SnapshotRepository before = repository(true, "ClusterRestoring", "snapshots: 2, snapshot: deleted, failedAttempts: 0");
+        SnapshotRepository before =
+                repository(true, "ClusterRestoring", "snapshots: 2, snapshot: deleted, failedAttempts: 0");
         end(next(before), "False", reason);
         assertThat(next(before).create()).isEmpty();
         assertThat(next(before).status().failedAttempts()).isEqualTo(1);
 
-        SnapshotRepository after = repository(true, "ClusterRestoring", "snapshots: 2, snapshot: next, failedAttempts: 1");
+        SnapshotRepository after =
+                repository(true, "ClusterRestoring", "snapshots: 2, snapshot: next, failedAttempts: 1");
         assertThat(next(after).create().orElseThrow().getSpec().snapshot()).isEqualTo("next");
         restores.clear();
-        assertThat(next(after).create()).as("after the user has deleted the Restore").isEmpty();
+        assertThat(next(after).create())
+                .as("after the user has deleted the Restore")
+                .isEmpty();
     }
 
     @Test

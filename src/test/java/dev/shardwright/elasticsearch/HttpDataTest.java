@@ -1,6 +1,5 @@
 package dev.shardwright.elasticsearch;
 
-import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.answer.Done;
@@ -18,6 +17,7 @@ import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Files;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress.Stages;
+import dev.shardwright.fakes.FakeCatalog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +153,8 @@ class HttpDataTest extends OneDataServerTest {
                         new FailedShard("a", 2, Optional.empty(), "")),
                 Map.of("shardwright.dev/uid", "x-y"));
         assertThat(acceptedValue(api.snapshot("r", "nightly-1"))).contains(partial);
-        assertThat(acceptedValue(api.snapshotSummaries("r", List.of("nightly-1", "gone")))).containsExactly(FakeCatalog.summary(partial));
+        assertThat(acceptedValue(api.snapshotSummaries("r", List.of("nightly-1", "gone"))))
+                .containsExactly(FakeCatalog.summary(partial));
     }
 
     @Test

@@ -1,28 +1,40 @@
 package dev.shardwright.fakes;
 
-import java.util.stream.Collectors;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
+import java.util.stream.Collectors;
 
 /** The storage of a catalog, in which each index has one byte. */
 public record FakeCatalog(List<SnapshotInfo> snapshots) implements SnapshotCatalog.Storage {
     public static SnapshotCatalog of(List<SnapshotInfo> snapshots) {
-        return new SnapshotCatalog(snapshots.stream().map(FakeCatalog::summary).toList(), List.of(), new FakeCatalog(snapshots));
+        return new SnapshotCatalog(
+                snapshots.stream().map(FakeCatalog::summary).toList(), List.of(), new FakeCatalog(snapshots));
     }
 
     public static SnapshotSummary summary(SnapshotInfo info) {
-        return new SnapshotSummary(info.name(), info.uuid(), info.state(), info.featureStates(), info.globalState(), info.start(), info.end(), info.metadata());
+        return new SnapshotSummary(
+                info.name(),
+                info.uuid(),
+                info.state(),
+                info.featureStates(),
+                info.globalState(),
+                info.start(),
+                info.end(),
+                info.metadata());
     }
 
     @Override
     public SnapshotInfo info(String name) {
-        return snapshots.stream().filter(info -> info.name().equals(name)).findFirst().orElseThrow();
+        return snapshots.stream()
+                .filter(info -> info.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
-import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -30,6 +28,7 @@ import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.index.IndexApi.WriteBlock;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
@@ -37,13 +36,13 @@ import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.snapshot.verification.Mount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -303,7 +302,9 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<Outcome<Optional<SnapshotInfo>>> snapshot(String repository, String name) {
         return repositories.containsKey(repository)
-                ? accepted(Optional.ofNullable(snapshots.get(name)).filter(s -> !s.unreadable).map(s -> s.info(clock.instant())))
+                ? accepted(Optional.ofNullable(snapshots.get(name))
+                        .filter(s -> !s.unreadable)
+                        .map(s -> s.info(clock.instant())))
                 : noRepository(repository);
     }
 
@@ -317,15 +318,22 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
-        return accepted(names.stream().map(snapshots::get).filter(s -> s != null && !s.unreadable).map(s -> s.summary(clock.instant())).toList());
+        return accepted(names.stream()
+                .map(snapshots::get)
+                .filter(s -> s != null && !s.unreadable)
+                .map(s -> s.summary(clock.instant()))
+                .toList());
     }
 
     @Override
     public Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start) {
-        List<FakeSnapshot> since = snapshots.values().stream().filter(s -> !s.start.isBefore(start)).toList();
+        List<FakeSnapshot> since = snapshots.values().stream()
+                .filter(s -> !s.start.isBefore(start))
+                .toList();
         return since.stream().anyMatch(s -> s.unreadable)
                 ? refused(404, "snapshot_missing_exception", "a snapshot is missing")
-                : accepted(since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet()));
+                : accepted(
+                        since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet()));
     }
 
     @Override

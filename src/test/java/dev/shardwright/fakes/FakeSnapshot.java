@@ -1,10 +1,10 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
 import dev.shardwright.elasticsearch.snapshot.SnapshotProgress;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

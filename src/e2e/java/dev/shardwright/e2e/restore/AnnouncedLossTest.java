@@ -1,24 +1,24 @@
 package dev.shardwright.e2e.restore;
 
-import java.time.Duration;
-import dev.shardwright.api.ElasticClusterStatus;
-import java.util.Optional;
-import java.util.function.Predicate;
-import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.api.snapshot.Snapshot;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.shardwright.e2e.harness.Waiting;
 
 /** The bucket has an old snapshot that cannot be read, and the newest ones were taken after the orders were deleted. */
 @EndToEnd
@@ -30,7 +30,10 @@ class AnnouncedLossTest {
     @DisplayName("a recovery goes on, or stops, as the status has announced")
     void recoveryDoesWhatWasAnnounced(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        Shop shop = new Shop(namespaces.open("shop"), S3Server.minio(namespaces.open("bucket")).bucket("backups"), 1);
+        Shop shop = new Shop(
+                namespaces.open("shop"),
+                S3Server.minio(namespaces.open("bucket")).bucket("backups"),
+                1);
         String git = shop.git(false).replace("\"* * * * *\"", "\"0 3 29 2 *\"");
         shop.namespace().apply(git);
         shop.awaitServing();
@@ -42,7 +45,8 @@ class AnnouncedLossTest {
         String full = shop.take("full").getStatus().snapshot();
         shop.cluster().elastic().index("later", 1);
         shop.resources().apply("Snapshot", "export", "repositoryRef: {name: backups}\nincludeGlobalState: false");
-        RecoveryPoint announced = awaitPoint(shop, point -> String.valueOf(point.newest()).startsWith("export"));
+        RecoveryPoint announced =
+                awaitPoint(shop, point -> String.valueOf(point.newest()).startsWith("export"));
         assertThat(announced.snapshot()).isEqualTo(full);
         assertThat(announced.newer().names()).containsExactly("later");
         assertThat(announced.action()).isNull();
@@ -53,15 +57,21 @@ class AnnouncedLossTest {
         assertThat(shop.awaitServing()).contains(full, "cannot be read: oldest");
         shop.assertHas(500);
 
-        shop.cluster().elastic().send("POST", "/orders/_delete_by_query?refresh=true", "{\"query\": {\"match_all\": {}}}");
+        shop.cluster()
+                .elastic()
+                .send("POST", "/orders/_delete_by_query?refresh=true", "{\"query\": {\"match_all\": {}}}");
         String wiped = shop.take("wiped").getStatus().snapshot();
         announced = awaitPoint(shop, point -> point.outcome() == RecoveryPoint.Outcome.Stops);
         assertThat(announced.kept()).containsExactly(wiped, full);
-        assertThat(announced.unreadable().names()).containsExactly(oldest.getStatus().snapshot());
+        assertThat(announced.unreadable().names())
+                .containsExactly(oldest.getStatus().snapshot());
 
         shop.namespace().recreate();
         shop.namespace().apply(git);
-        assertThat(shop.cluster().awaitStalledMessage("spec.restoreFrom.snapshot", Shop.SOON).getMessage()).contains(wiped, full);
+        assertThat(shop.cluster()
+                        .awaitStalledMessage("spec.restoreFrom.snapshot", Shop.SOON)
+                        .getMessage())
+                .contains(wiped, full);
         shop.namespace().apply(shop.manifest("snapshot: " + full));
         shop.awaitServing();
         shop.assertHas(500);
@@ -69,8 +79,12 @@ class AnnouncedLossTest {
     }
 
     private static RecoveryPoint awaitPoint(Shop shop, Predicate<RecoveryPoint> wanted) {
-        Supplier<Optional<RecoveryPoint>> point = () -> shop.cluster().status().map(ElasticClusterStatus::recoveryPoint);
-        Waiting.until("the recovery point", Duration.ofMinutes(2), () -> point.get().toString(), () -> point.get().filter(wanted).isPresent());
+        Supplier<Optional<RecoveryPoint>> point =
+                () -> shop.cluster().status().map(ElasticClusterStatus::recoveryPoint);
+        Waiting.until(
+                "the recovery point", Duration.ofMinutes(2), () -> point.get().toString(), () -> point.get()
+                        .filter(wanted)
+                        .isPresent());
         RecoveryPoint found = point.get().orElseThrow();
         Console.print("  " + found.message());
         return found;

@@ -1,12 +1,11 @@
 package dev.shardwright.api.snapshot;
 
-import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.RecoveryPoint;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.Optional;
 

@@ -1,8 +1,5 @@
 package dev.shardwright.elasticsearch.snapshot;
 
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.time.Instant;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
 import co.elastic.clients.json.JsonData;
@@ -19,11 +16,14 @@ import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Requests about repositories and snapshots. */
@@ -147,11 +147,15 @@ public interface HttpSnapshots extends SnapshotApi {
     /** Without index_names, the master collects the names that it then filters out. Servers before 8.3 refuse it. */
     @Override
     default Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
-        return unlessUnsupported(list(repository, "verbose=false&index_names=false"), () -> list(repository, "verbose=false"));
+        return unlessUnsupported(
+                list(repository, "verbose=false&index_names=false"), () -> list(repository, "verbose=false"));
     }
 
-    private static <T> Reply<Outcome<T>> unlessUnsupported(Reply<Outcome<T>> reply, Supplier<Reply<Outcome<T>>> otherwise) {
-        return reply instanceof Answer<Outcome<T>>(Refused<T>(var why)) && why.status() == 400 ? otherwise.get() : reply;
+    private static <T> Reply<Outcome<T>> unlessUnsupported(
+            Reply<Outcome<T>> reply, Supplier<Reply<Outcome<T>>> otherwise) {
+        return reply instanceof Answer<Outcome<T>>(Refused<T>(var why)) && why.status() == 400
+                ? otherwise.get()
+                : reply;
     }
 
     @Override
@@ -161,7 +165,8 @@ public interface HttpSnapshots extends SnapshotApi {
 
     @Override
     default Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start) {
-        return Outcome.map(list(repository, "sort=start_time&from_sort_value=" + start.toEpochMilli()), HttpSnapshots::uuids);
+        return Outcome.map(
+                list(repository, "sort=start_time&from_sort_value=" + start.toEpochMilli()), HttpSnapshots::uuids);
     }
 
     private static Set<String> uuids(List<ListedSnapshot> snapshots) {
@@ -171,7 +176,10 @@ public interface HttpSnapshots extends SnapshotApi {
     private Reply<Outcome<List<ListedSnapshot>>> list(String repository, String query) {
         String path = path(repository) + "/_all?master_timeout=3s&" + query
                 + "&filter_path=failures,snapshots.snapshot,snapshots.uuid,snapshots.state";
-        return client().askRefusable(Kind.TABLE, Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::list), repository);
+        return client().askRefusable(
+                        Kind.TABLE,
+                        Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::list),
+                        repository);
     }
 
     @Override
@@ -180,11 +188,14 @@ public interface HttpSnapshots extends SnapshotApi {
                 + "snapshots.state,snapshots.feature_states.feature_name,snapshots.include_global_state,"
                 + "snapshots.start_time_in_millis,snapshots.end_time_in_millis,snapshots.metadata";
         return client().askAll(
-                ExactNameClient.parts(names).stream()
-                        .map(part -> Request.get(path(repository) + "/" + ExactNameClient.encoded(part) + query,
-                                SnapshotJson.Summaries.class, SnapshotJson.Summaries::list).as(Kind.TABLE))
-                        .toList(),
-                Stream.concat(Stream.of(repository), names.stream()).toList());
+                        ExactNameClient.parts(names).stream()
+                                .map(part -> Request.get(
+                                                path(repository) + "/" + ExactNameClient.encoded(part) + query,
+                                                SnapshotJson.Summaries.class,
+                                                SnapshotJson.Summaries::list)
+                                        .as(Kind.TABLE))
+                                .toList(),
+                        Stream.concat(Stream.of(repository), names.stream()).toList());
     }
 
     @Override
@@ -208,7 +219,9 @@ public interface HttpSnapshots extends SnapshotApi {
     /** OpenSearch, and Elasticsearch before 7.13, have the sizes only in the status, which reads a file for each shard. */
     @Override
     default Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
-        return unlessUnsupported(sizes(repository, name, "?index_details=true&filter_path=snapshots.index_details.*.size_in_bytes"), () -> sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total"));
+        return unlessUnsupported(
+                sizes(repository, name, "?index_details=true&filter_path=snapshots.index_details.*.size_in_bytes"),
+                () -> sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total"));
     }
 
     private Reply<Outcome<Map<String, Long>>> sizes(String repository, String name, String query) {

@@ -1,9 +1,9 @@
 package dev.shardwright.elasticsearch.snapshot;
 
-import java.time.Instant;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

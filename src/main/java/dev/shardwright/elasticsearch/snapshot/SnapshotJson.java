@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Answers about repositories and snapshots: the fields that are used, and their meaning. */
@@ -72,21 +71,37 @@ final class SnapshotJson {
 
         List<ListedSnapshot> list() {
             require(failures.isEmpty(), NOT_IN_FULL);
-            return snapshots.orElse(List.of()).stream().map(entry -> new ListedSnapshot(entry.snapshot, entry.uuid, entry.state)).toList();
+            return snapshots.orElse(List.of()).stream()
+                    .map(entry -> new ListedSnapshot(entry.snapshot, entry.uuid, entry.state))
+                    .toList();
         }
     }
 
     record Summaries(Optional<List<Entry>> snapshots) {
         record Feature(String featureName) {}
 
-        record Entry(String snapshot, String uuid, SnapshotInfo.State state, Optional<List<Feature>> featureStates,
-                Optional<Boolean> includeGlobalState, Optional<Long> startTimeInMillis, Optional<Long> endTimeInMillis, Optional<JsonNode> metadata) {}
+        record Entry(
+                String snapshot,
+                String uuid,
+                SnapshotInfo.State state,
+                Optional<List<Feature>> featureStates,
+                Optional<Boolean> includeGlobalState,
+                Optional<Long> startTimeInMillis,
+                Optional<Long> endTimeInMillis,
+                Optional<JsonNode> metadata) {}
 
         List<SnapshotSummary> list() {
             return snapshots.orElse(List.of()).stream()
-                    .map(entry -> new SnapshotSummary(entry.snapshot, entry.uuid, entry.state,
-                            entry.featureStates.orElse(List.of()).stream().map(Feature::featureName).toList(),
-                            entry.includeGlobalState, IndexJson.instant(entry.startTimeInMillis), IndexJson.instant(entry.endTimeInMillis),
+                    .map(entry -> new SnapshotSummary(
+                            entry.snapshot,
+                            entry.uuid,
+                            entry.state,
+                            entry.featureStates.orElse(List.of()).stream()
+                                    .map(Feature::featureName)
+                                    .toList(),
+                            entry.includeGlobalState,
+                            IndexJson.instant(entry.startTimeInMillis),
+                            IndexJson.instant(entry.endTimeInMillis),
                             entry.metadata.map(SnapshotJson::texts).orElse(Map.of())))
                     .toList();
         }

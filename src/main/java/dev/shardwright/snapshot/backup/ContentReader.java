@@ -83,7 +83,9 @@ final class ContentReader {
         return ask(
                 api -> {
                     Reply<T> reply = request.apply(api);
-                    return reply instanceof Reply.Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT ? failure.retyped() : Reply.answer(reply.asOptional());
+                    return reply instanceof Reply.Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT
+                            ? failure.retyped()
+                            : Reply.answer(reply.asOptional());
                 },
                 why -> Optional.<T>empty());
     }

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.backup;
 
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -112,7 +112,8 @@ record EarlierSnapshot(
         Optional<String> here = references.clusterUuid(run.resource());
         return cluster.require(api -> api.listSnapshots(Registration.name(repository))).stream()
                 .map(ListedSnapshot::name)
-                .filter(name -> name.matches(Pattern.quote(run.resource().getMetadata().getName()) + "-.{1,8}"))
+                .filter(name ->
+                        name.matches(Pattern.quote(run.resource().getMetadata().getName()) + "-.{1,8}"))
                 .flatMap(name -> cluster.require(api -> api.snapshot(Registration.name(repository), name)).stream())
                 .filter(this::hasOwnName)
                 .max(Comparator.comparing(info -> info.start().orElse(Instant.MIN)))

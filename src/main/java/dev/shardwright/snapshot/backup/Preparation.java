@@ -1,12 +1,11 @@
 package dev.shardwright.snapshot.backup;
 
-import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.TargetCluster;
-import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.selection.Selection;
 import dev.shardwright.elasticsearch.selection.WarmIndices;
 import dev.shardwright.snapshot.verification.CountIndex;

@@ -1,32 +1,33 @@
 package dev.shardwright.snapshot.catalog;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.trust.DoubtRule;
-import java.util.function.Function;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
 import java.util.Set;
-import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import java.util.SortedSet;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.shardwright.kubernetes.Timestamps;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A snapshot in a {@link SnapshotCatalog}, which has one object for each. The first question about its indices costs a request. */
 public final class CatalogEntry {
     public static final String GLOBAL_STATE = "the global state";
 
     /** A snapshot lists a feature only while it has an index, and the indices of these come and go. */
-    private static final Set<String> TEMPORARY_FEATURES = Set.of("geoip", "async_search", "tasks", "searchable_snapshots");
+    private static final Set<String> TEMPORARY_FEATURES =
+            Set.of("geoip", "async_search", "tasks", "searchable_snapshots");
 
     /** The day, the index, the policy and a UUID. */
     private static final Pattern NAME_FROM_ILM = Pattern.compile("[0-9]{4}[.][0-9]{2}[.][0-9]{2}-.+-[a-z0-9_-]{22}");
@@ -123,14 +124,19 @@ public final class CatalogEntry {
 
     /** ILM takes a snapshot of one old index in order to mount it. That is no backup, and has no new data. */
     boolean isOfIlm() {
-        return summary.metadata().isEmpty() && !summary.globalState().orElse(true) && NAME_FROM_ILM.matcher(name()).matches();
+        return summary.metadata().isEmpty()
+                && !summary.globalState().orElse(true)
+                && NAME_FROM_ILM.matcher(name()).matches();
     }
 
     /** The global state and the features that it has, in words. */
     List<String> state() {
         return Stream.concat(
                         hasGlobalState() ? Stream.of(GLOBAL_STATE) : Stream.empty(),
-                        summary.featureStates().stream().filter(feature -> !TEMPORARY_FEATURES.contains(feature)).sorted().map("the feature "::concat))
+                        summary.featureStates().stream()
+                                .filter(feature -> !TEMPORARY_FEATURES.contains(feature))
+                                .sorted()
+                                .map("the feature "::concat))
                 .toList();
     }
 

@@ -1,14 +1,14 @@
 package dev.shardwright.snapshot.catalog;
 
-import java.util.Collections;
 import java.time.Duration;
-import java.util.HashMap;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,10 +40,14 @@ final class ClusterBackupRule {
     /** @param complete the complete snapshots, the newest first */
     ClusterBackupRule(List<CatalogEntry> complete) {
         this.complete = complete;
-        List<CatalogEntry> ofAllSeries = CatalogEntry.newestOfEach(complete.stream().filter(snapshot -> snapshot.series().isPresent()));
-        this.lastRuns = ofAllSeries.stream().filter(last -> !hasEnded(last, ofAllSeries.getFirst().start())).toList();
+        List<CatalogEntry> ofAllSeries = CatalogEntry.newestOfEach(
+                complete.stream().filter(snapshot -> snapshot.series().isPresent()));
+        this.lastRuns = ofAllSeries.stream()
+                .filter(last -> !hasEnded(last, ofAllSeries.getFirst().start()))
+                .toList();
         this.states = CatalogEntry.newestOfEach(
-                complete.stream().filter(other -> other.isOfCluster() || other.hasOnlyExclusions() || !other.recordsSelection()),
+                complete.stream()
+                        .filter(other -> other.isOfCluster() || other.hasOnlyExclusions() || !other.recordsSelection()),
                 other -> List.of(other.summary().globalState(), other.summary().featureStates()));
     }
 
@@ -67,9 +71,14 @@ final class ClusterBackupRule {
         Optional<CatalogEntry> newestWhole = newestWhole();
         // Other clients can leave thousands of snapshots, of which no two are known to have the same selection.
         Stream<CatalogEntry> others = complete.stream()
-                .filter(other -> other.recordsSelection() || other.series().isPresent() || newestWhole.equals(Optional.of(other)))
-                .filter(other -> !other.start().isBefore(since) && !other.selection().equals(chosen.selection()));
-        return CatalogEntry.newestOfEach(others).stream().filter(other -> !other.namesNotIn(chosen).isEmpty()).toList();
+                .filter(other -> other.recordsSelection()
+                        || other.series().isPresent()
+                        || newestWhole.equals(Optional.of(other)))
+                .filter(other ->
+                        !other.start().isBefore(since) && !other.selection().equals(chosen.selection()));
+        return CatalogEntry.newestOfEach(others).stream()
+                .filter(other -> !other.namesNotIn(chosen).isEmpty())
+                .toList();
     }
 
     private Optional<CatalogEntry> newestWhole() {
@@ -77,7 +86,8 @@ final class ClusterBackupRule {
     }
 
     private boolean isSufficient(String selection) {
-        return sufficient.computeIfAbsent(selection, any -> lastRuns.stream().anyMatch(run -> run.selection().equals(selection) && lacksNothingWanted(run)));
+        return sufficient.computeIfAbsent(selection, any -> lastRuns.stream()
+                .anyMatch(run -> run.selection().equals(selection) && lacksNothingWanted(run)));
     }
 
     /**
@@ -86,7 +96,8 @@ final class ClusterBackupRule {
      */
     private boolean lacksNothingWanted(CatalogEntry run) {
         boolean excludes = run.hasOnlyExclusions();
-        if (!excludes && newestWhole().filter(all -> all.namesNotIn(run).isEmpty()).isEmpty()) {
+        if (!excludes
+                && newestWhole().filter(all -> all.namesNotIn(run).isEmpty()).isEmpty()) {
             return false;
         }
         return lastRuns.stream()
@@ -97,7 +108,10 @@ final class ClusterBackupRule {
 
     /** An index that the other series has only before the run, or only after it, may not have existed at that time. */
     private boolean savesMore(CatalogEntry lastOfOther, CatalogEntry run) {
-        CatalogEntry before = runsLike(lastOfOther).filter(other -> other.start().isBefore(run.start())).findFirst().orElse(lastOfOther);
+        CatalogEntry before = runsLike(lastOfOther)
+                .filter(other -> other.start().isBefore(run.start()))
+                .findFirst()
+                .orElse(lastOfOther);
         return !Collections.disjoint(lastOfOther.namesNotIn(run), before.names());
     }
 
@@ -112,7 +126,9 @@ final class ClusterBackupRule {
     }
 
     private Stream<CatalogEntry> runsLike(CatalogEntry run) {
-        return complete.stream().filter(other -> other.series().equals(run.series()) && other.selection().equals(run.selection()));
+        return complete.stream()
+                .filter(other ->
+                        other.series().equals(run.series()) && other.selection().equals(run.selection()));
     }
 
     /**
@@ -123,13 +139,20 @@ final class ClusterBackupRule {
         Predicate<CatalogEntry> isEarlier = other -> other.start().isBefore(snapshot.start());
         Stream<CatalogEntry> current = snapshot.series().isPresent()
                 ? lastRuns.stream().filter(other -> !other.series().equals(snapshot.series()))
-                : Stream.concat(lastRuns.stream(), states.stream().filter(other -> other.start().plus(ASSUMED_PAUSE).isAfter(snapshot.start())));
-        return current.filter(isEarlier).anyMatch(other -> !other.stateNotIn(snapshot).isEmpty())
-                || states.stream().filter(isEarlier).anyMatch(other -> !Collections.disjoint(other.stateNotIn(snapshot), LASTING_STATE));
+                : Stream.concat(lastRuns.stream(), states.stream().filter(other -> other.start()
+                        .plus(ASSUMED_PAUSE)
+                        .isAfter(snapshot.start())));
+        return current.filter(isEarlier)
+                        .anyMatch(other -> !other.stateNotIn(snapshot).isEmpty())
+                || states.stream()
+                        .filter(isEarlier)
+                        .anyMatch(other -> !Collections.disjoint(other.stateNotIn(snapshot), LASTING_STATE));
     }
 
     private boolean isWhole(CatalogEntry snapshot) {
-        return snapshot.recordsSelection() ? snapshot.isOfCluster() : whole.computeIfAbsent(snapshot, any -> !isPartOfEarlier(snapshot));
+        return snapshot.recordsSelection()
+                ? snapshot.isOfCluster()
+                : whole.computeIfAbsent(snapshot, any -> !isPartOfEarlier(snapshot));
     }
 
     /**
@@ -139,13 +162,18 @@ final class ClusterBackupRule {
     private boolean isPartOfEarlier(CatalogEntry snapshot) {
         Instant since = snapshot.start().minus(SnapshotChoiceRule.WEEK);
         return CatalogEntry.newestOfEach(complete.stream()
-                        .filter(other -> other.start().isBefore(snapshot.start()) && other.start().isAfter(since))
-                        .filter(other -> snapshot.series().isEmpty() || !snapshot.series().equals(other.series())))
+                        .filter(other -> other.start().isBefore(snapshot.start())
+                                && other.start().isAfter(since))
+                        .filter(other -> snapshot.series().isEmpty()
+                                || !snapshot.series().equals(other.series())))
                 .stream()
                 .anyMatch(other -> indices(other) >= Math.max(1, 2 * indices(snapshot)));
     }
 
     private int indices(CatalogEntry snapshot) {
-        return indices.computeIfAbsent(snapshot, any -> snapshot.info().indices().size() - snapshot.info().featureIndices().size());
+        return indices.computeIfAbsent(
+                snapshot,
+                any -> snapshot.info().indices().size()
+                        - snapshot.info().featureIndices().size());
     }
 }

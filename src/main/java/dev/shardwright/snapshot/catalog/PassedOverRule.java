@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.catalog;
 
-import java.util.function.Function;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Decides whether a snapshot that a recovery passes over may be better than the chosen one. Then only a user can choose.
@@ -27,7 +27,9 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
         if (!isScheduleNamed && isOnlyRegularBackup(newer)) {
             return Optional.of("is newer, but its schedule saves only a part of the cluster");
         }
-        return hasGained(newer, SnapshotContent::sizes) || hasGained(newer, SnapshotContent::sizesOfApplications) ? Optional.of("has much more data") : Optional.empty();
+        return hasGained(newer, SnapshotContent::sizes) || hasGained(newer, SnapshotContent::sizesOfApplications)
+                ? Optional.of("has much more data")
+                : Optional.empty();
     }
 
     /** What speaks for a snapshot with other indices. It can have the only copy of an excluded archive. */
@@ -40,10 +42,12 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
     /** Features add indices with a dot to each snapshot, whatever it selects. */
     private boolean hasWantedIndices(CatalogEntry newer) {
         // Indices with a date in their names replace each other.
-        boolean wantsAll = !isScheduleNamed || newer.isOfCluster() || newer.selection().equals(chosen.selection()) || (newer.hasOnlyExclusions() && chosen.isOfCluster());
+        boolean wantsAll = !isScheduleNamed
+                || newer.isOfCluster()
+                || newer.selection().equals(chosen.selection())
+                || (newer.hasOnlyExclusions() && chosen.isOfCluster());
         Set<String> ofChosen = chosen.names();
-        return newer.names().stream()
-                .anyMatch(name -> !name.startsWith(".") && (wantsAll || ofChosen.contains(name)));
+        return newer.names().stream().anyMatch(name -> !name.startsWith(".") && (wantsAll || ofChosen.contains(name)));
     }
 
     /** A user accepts losing the time between two runs. That does not hold for the time since a manual snapshot. */
@@ -58,6 +62,6 @@ record PassedOverRule(CatalogEntry chosen, ClusterBackupRule backups, boolean is
                 .filter(index -> !isScheduleNamed || before.containsKey(index.getKey()))
                 .mapToLong(index -> Math.max(0, index.getValue() - before.getOrDefault(index.getKey(), 0L)))
                 .sum();
- return gain > before.values().stream().mapToLong(Long::longValue).sum() / 4;
+        return gain > before.values().stream().mapToLong(Long::longValue).sum() / 4;
     }
 }

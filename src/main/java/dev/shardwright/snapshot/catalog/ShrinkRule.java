@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.catalog;
 
 import dev.shardwright.snapshot.verification.CarriedCounts;
-import java.util.Comparator;
 import java.time.Duration;
-import java.util.function.IntPredicate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 
 /**
  * Recognizes a snapshot that was taken after most data was deleted. Only a user knows whether that was a mistake. A
@@ -28,12 +28,16 @@ record ShrinkRule(CatalogEntry chosen) {
         Amount now = Amount.of(chosen);
         return series.stream()
                 .flatMap(earlier -> search(now, earlier, now.isNothing() ? earlier.size() : recent(earlier)).stream())
-                .max(Comparator.comparing(CatalogEntry::hasGlobalState).thenComparing(larger -> larger.isOfCluster() || larger.hasOnlyExclusions()).thenComparing(CatalogEntry::start));
+                .max(Comparator.comparing(CatalogEntry::hasGlobalState)
+                        .thenComparing(larger -> larger.isOfCluster() || larger.hasOnlyExclusions())
+                        .thenComparing(CatalogEntry::start));
     }
 
     private int recent(List<CatalogEntry> earlier) {
-        boolean isOwnSeries = earlier.getFirst().series().equals(chosen.series()) || chosen.series().isEmpty();
-        return Math.max(within(SnapshotChoiceRule.WEEK, earlier), isOwnSeries ? Math.min(1, within(MONTH, earlier)) : 0);
+        boolean isOwnSeries = earlier.getFirst().series().equals(chosen.series())
+                || chosen.series().isEmpty();
+        return Math.max(
+                within(SnapshotChoiceRule.WEEK, earlier), isOwnSeries ? Math.min(1, within(MONTH, earlier)) : 0);
     }
 
     /** Each comparison costs requests, so the steps back double until a larger one is found, and then halve. */
@@ -59,7 +63,9 @@ record ShrinkRule(CatalogEntry chosen) {
     }
 
     private int within(Duration time, List<CatalogEntry> earlier) {
-        return (int) earlier.stream().takeWhile(other -> other.start().plus(time).isAfter(chosen.start())).count();
+        return (int) earlier.stream()
+                .takeWhile(other -> other.start().plus(time).isAfter(chosen.start()))
+                .count();
     }
 
     /**
@@ -73,15 +79,24 @@ record ShrinkRule(CatalogEntry chosen) {
 
         static Amount of(CatalogEntry snapshot) {
             SnapshotContent content = snapshot.content();
-            List<String> indices = content.info().indices().stream().filter(content::isOfApplication).toList();
+            List<String> indices = content.info().indices().stream()
+                    .filter(content::isOfApplication)
+                    .toList();
             List<CarriedCounts.Group> groups = CarriedCounts.in(content.info()).stream()
                     .filter(group -> group.indices().stream().allMatch(content::isOfApplication))
                     .toList();
-            boolean isCounted = groups.stream().mapToInt(group -> group.indices().size()).sum() == indices.size();
+            boolean isCounted =
+                    groups.stream().mapToInt(group -> group.indices().size()).sum() == indices.size();
             return new Amount(
                     indices.size(),
-                    indices.stream().mapToLong(index -> content.sizes().getOrDefault(index, 0L)).sum(),
-                    isCounted ? OptionalLong.of(groups.stream().mapToLong(CarriedCounts.Group::documents).sum()) : OptionalLong.empty());
+                    indices.stream()
+                            .mapToLong(index -> content.sizes().getOrDefault(index, 0L))
+                            .sum(),
+                    isCounted
+                            ? OptionalLong.of(groups.stream()
+                                    .mapToLong(CarriedCounts.Group::documents)
+                                    .sum())
+                            : OptionalLong.empty());
         }
 
         boolean isNothing() {
@@ -94,7 +109,9 @@ record ShrinkRule(CatalogEntry chosen) {
                 return !isNothing() && (hasMoreBytes || later.indices == 0);
             }
             return documents.getAsLong() > 2 * later.documents.getAsLong()
-                    || (hasMoreBytes && bytes > MEANINGFUL_BYTES && (indices > later.indices || documents.getAsLong() > later.documents.getAsLong()));
+                    || (hasMoreBytes
+                            && bytes > MEANINGFUL_BYTES
+                            && (indices > later.indices || documents.getAsLong() > later.documents.getAsLong()));
         }
     }
 }

@@ -1,18 +1,18 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
 
 /**
  * The snapshots of a repository at one moment. A thousand snapshots can have millions of index names, so the catalog has
@@ -38,11 +38,15 @@ public final class SnapshotCatalog {
     }
 
     public SnapshotCatalog(Collection<SnapshotSummary> readable, List<ListedSnapshot> unreadable, Storage storage) {
-        this.unreadable = unreadable.stream().sorted(Comparator.comparing(ListedSnapshot::name)).toList();
+        this.unreadable = unreadable.stream()
+                .sorted(Comparator.comparing(ListedSnapshot::name))
+                .toList();
         this.storage = storage;
         this.newestFirst = readable.stream()
                 .map(summary -> new CatalogEntry(summary, () -> content(summary.name())))
-                .sorted(Comparator.comparing(CatalogEntry::start).thenComparing(CatalogEntry::name).reversed())
+                .sorted(Comparator.comparing(CatalogEntry::start)
+                        .thenComparing(CatalogEntry::name)
+                        .reversed())
                 .toList();
     }
 
@@ -67,18 +71,25 @@ public final class SnapshotCatalog {
         }
         Optional<Set<String>> since = storage.since(start);
         return unreadable.stream()
-                .filter(listed -> since.map(uuids -> uuids.contains(listed.uuid())).orElseGet(() -> !hasLaterRun(listed, start)))
+                .filter(listed ->
+                        since.map(uuids -> uuids.contains(listed.uuid())).orElseGet(() -> !hasLaterRun(listed, start)))
                 .toList();
     }
 
     /** The names of the runs of a schedule are in the order of their times. */
     private boolean hasLaterRun(ListedSnapshot listed, Instant latest) {
         Optional<String> schedule = SnapshotMetadata.schedule(listed.name());
-        return schedule.isPresent() && newestFirst.stream().anyMatch(run -> run.schedule().equals(schedule) && !run.start().isAfter(latest) && run.name().compareTo(listed.name()) > 0);
+        return schedule.isPresent()
+                && newestFirst.stream()
+                        .anyMatch(run -> run.schedule().equals(schedule)
+                                && !run.start().isAfter(latest)
+                                && run.name().compareTo(listed.name()) > 0);
     }
 
     private SnapshotContent content(String name) {
-        SnapshotContent content = held.containsKey(name) ? held.get(name) : new SnapshotContent(storage.info(name), () -> storage.sizes(name));
+        SnapshotContent content = held.containsKey(name)
+                ? held.get(name)
+                : new SnapshotContent(storage.info(name), () -> storage.sizes(name));
         held.putLast(name, content);
         if (held.size() > HELD) {
             held.pollFirstEntry();

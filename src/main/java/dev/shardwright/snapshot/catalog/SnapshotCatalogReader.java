@@ -1,21 +1,21 @@
 package dev.shardwright.snapshot.catalog;
 
 import dev.shardwright.api.ConnectionReason;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
-import java.util.Map;
-import java.util.Optional;
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Outcome;
-import java.util.SequencedMap;
-import java.util.Set;
-import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotSummary;
-import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.workflow.WaitingException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /** Reads the catalog of a repository. A reader that is used again opens the files of new snapshots, and only a few others. */
 public final class SnapshotCatalogReader {
@@ -30,7 +30,8 @@ public final class SnapshotCatalogReader {
 
     /** For a single decision. A refusal makes the workflow wait. */
     public static SnapshotCatalog readOnce(TargetCluster cluster, String repository) {
-        return new SnapshotCatalogReader().read(cluster, repository, cluster.require(api -> api.listSnapshots(repository)));
+        return new SnapshotCatalogReader()
+                .read(cluster, repository, cluster.require(api -> api.listSnapshots(repository)));
     }
 
     /** @param listed the current list of the repository */
@@ -42,7 +43,12 @@ public final class SnapshotCatalogReader {
         if (!unreadable.isEmpty()) {
             // The server also leaves out a snapshot that was just deleted, and one for which the storage was too busy.
             Set<String> remaining = cluster.require(api -> api.snapshotUuids(repository));
-            unreadable = readUnknown(cluster, repository, unreadable.stream().filter(one -> remaining.contains(one.uuid())).toList());
+            unreadable = readUnknown(
+                    cluster,
+                    repository,
+                    unreadable.stream()
+                            .filter(one -> remaining.contains(one.uuid()))
+                            .toList());
         }
         return new SnapshotCatalog(known.values(), unreadable, new ServerStorage(cluster, repository));
     }
@@ -54,7 +60,9 @@ public final class SnapshotCatalogReader {
 
     /** Returns those that stay unknown. */
     private List<ListedSnapshot> readUnknown(TargetCluster cluster, String repository, List<ListedSnapshot> listed) {
-        List<ListedSnapshot> wanted = listed.stream().filter(one -> !known.containsKey(one) && one.canBeRequested()).toList();
+        List<ListedSnapshot> wanted = listed.stream()
+                .filter(one -> !known.containsKey(one) && one.canBeRequested())
+                .toList();
         for (int first = 0; first < wanted.size(); first += AT_ONCE) {
             Map<String, ListedSnapshot> part = new LinkedHashMap<>();
             wanted.subList(first, Math.min(first + AT_ONCE, wanted.size())).forEach(one -> part.put(one.name(), one));
@@ -81,8 +89,11 @@ public final class SnapshotCatalogReader {
                 return info.get();
             }
             known.keySet().removeIf(listed -> listed.name().equals(snapshot));
-            return TargetCluster.accepted(answer).orElseThrow(() -> new WaitingException(
-                    ConnectionReason.Refused, "snapshot " + ShortText.of(snapshot, 255) + " has disappeared while the repository was read"));
+            return TargetCluster.accepted(answer)
+                    .orElseThrow(() -> new WaitingException(
+                            ConnectionReason.Refused,
+                            "snapshot " + ShortText.of(snapshot, 255)
+                                    + " has disappeared while the repository was read"));
         }
 
         @Override
@@ -92,7 +103,8 @@ public final class SnapshotCatalogReader {
 
         @Override
         public Optional<Set<String>> since(Instant start) {
-            return cluster.ask(api -> api.snapshotUuidsSince(repository, start)) instanceof Outcome.Accepted<Set<String>>(var uuids)
+            return cluster.ask(api -> api.snapshotUuidsSince(repository, start))
+                            instanceof Outcome.Accepted<Set<String>>(var uuids)
                     ? Optional.of(uuids)
                     : Optional.empty();
         }

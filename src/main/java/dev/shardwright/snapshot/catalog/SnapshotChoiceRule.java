@@ -1,17 +1,17 @@
 package dev.shardwright.snapshot.catalog;
 
-import java.util.stream.Collectors;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import java.time.Duration;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.snapshot.SnapshotMetadata;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +38,7 @@ public final class SnapshotChoiceRule {
         this.wanted = wanted;
         this.inTime = catalog.newestFirst().stream()
                 .filter(snapshot -> !snapshot.isOfIlm() || isOfNamedIndex(snapshot, wanted))
-.filter(snapshot -> wanted.name().isPresent() || wanted.isInTime(snapshot))
+                .filter(snapshot -> wanted.name().isPresent() || wanted.isInTime(snapshot))
                 .toList();
         this.complete = inTime.stream().filter(CatalogEntry::isComplete).toList();
         this.backups = new ClusterBackupRule(complete);
@@ -52,14 +52,16 @@ public final class SnapshotChoiceRule {
 
     /** There can be thousands of snapshots of ILM. Each has its index in its name. */
     private static boolean isOfNamedIndex(CatalogEntry ofIlm, WantedSnapshot wanted) {
-        return wanted.part().stream().flatMap(WantedSnapshot.Part::plainNames).anyMatch(index -> ofIlm.name().contains("-" + index + "-"));
+        return wanted.part().stream().flatMap(WantedSnapshot.Part::plainNames).anyMatch(index -> ofIlm.name()
+                .contains("-" + index + "-"));
     }
 
     private SnapshotChoice byName(String name) {
         return inTime.stream()
                 .filter(snapshot -> snapshot.hasData() && snapshot.name().equals(name))
                 .findFirst()
-                .map(chosen -> take(chosen, other -> other.selection().equals(chosen.selection()) || backups.isBackup(other)))
+                .map(chosen ->
+                        take(chosen, other -> other.selection().equals(chosen.selection()) || backups.isBackup(other)))
                 .orElseGet(() -> text.unknownName(name));
     }
 
@@ -67,11 +69,13 @@ public final class SnapshotChoiceRule {
         if (wanted.invalidTime().isPresent()) {
             return text.notATime();
         }
-        Optional<CatalogEntry> newest = complete.stream().filter(this::isCandidate).findFirst();
+        Optional<CatalogEntry> newest =
+                complete.stream().filter(this::isCandidate).findFirst();
         if (newest.isEmpty()) {
             return onlyOfIlm().orElseGet(text::noCandidate);
         }
-        CatalogEntry chosen = wanted.part().map(part -> widest(newest.get(), part)).orElse(newest.get());
+        CatalogEntry chosen =
+                wanted.part().map(part -> widest(newest.get(), part)).orElse(newest.get());
         return unreadable(chosen)
                 .or(() -> isRecovery() ? passedOver(chosen) : Optional.empty())
                 // With a time, the user has answered these two questions.
@@ -85,14 +89,22 @@ public final class SnapshotChoiceRule {
     }
 
     private boolean isCandidate(CatalogEntry snapshot) {
-        return candidates.computeIfAbsent(snapshot, any -> wanted.isOfSchedule(snapshot.name())
-                && wanted.part().map(part -> part.isIn(snapshot)).orElseGet(() -> wanted.schedule().isPresent() || backups.isBackup(snapshot)));
+        return candidates.computeIfAbsent(
+                snapshot,
+                any -> wanted.isOfSchedule(snapshot.name())
+                        && wanted.part()
+                                .map(part -> part.isIn(snapshot))
+                                .orElseGet(() -> wanted.schedule().isPresent() || backups.isBackup(snapshot)));
     }
 
     /** A snapshot of ILM can have the last copy of an index that a pattern selects. */
     private Optional<SnapshotChoice> onlyOfIlm() {
         return catalog.newestFirst().stream()
-                .filter(snapshot -> !isRecovery() && snapshot.isOfIlm() && snapshot.isComplete() && wanted.isInTime(snapshot) && isCandidate(snapshot))
+                .filter(snapshot -> !isRecovery()
+                        && snapshot.isOfIlm()
+                        && snapshot.isComplete()
+                        && wanted.isInTime(snapshot)
+                        && isCandidate(snapshot))
                 .findFirst()
                 .map(snapshot -> new SnapshotChoice.Taken(snapshot, List.of(), List.of()));
     }
@@ -100,7 +112,8 @@ public final class SnapshotChoiceRule {
     /** A wider snapshot of the week before is better, if the newest one lacks something of the part. */
     private CatalogEntry widest(CatalogEntry newest, WantedSnapshot.Part part) {
         CatalogEntry chosen = newest;
-        Stream<CatalogEntry> ofWeek = before(newest).takeWhile(other -> other.start().plus(WEEK).isAfter(newest.start()));
+        Stream<CatalogEntry> ofWeek =
+                before(newest).takeWhile(other -> other.start().plus(WEEK).isAfter(newest.start()));
         for (CatalogEntry older : CatalogEntry.newestOfEach(ofWeek)) {
             if (isWider(older, chosen)
                     && (older.schedule().isEmpty() || !older.schedule().equals(chosen.schedule()))
@@ -131,7 +144,8 @@ public final class SnapshotChoiceRule {
     /** Nobody knows what an unreadable snapshot has, so only an older one is skipped. */
     private Optional<SnapshotChoice> unreadable(CatalogEntry chosen) {
         List<ListedSnapshot> newer = catalog.unreadableSince(chosen.start()).stream()
-                .filter(listed -> wanted.isOfSchedule(listed.name()) && !listed.state().equals(Optional.of(SnapshotInfo.State.FAILED)))
+                .filter(listed -> wanted.isOfSchedule(listed.name())
+                        && !listed.state().equals(Optional.of(SnapshotInfo.State.FAILED)))
                 .toList();
         return newer.isEmpty() ? Optional.empty() : Optional.of(text.unreadable(chosen, newer));
     }
@@ -141,7 +155,8 @@ public final class SnapshotChoiceRule {
         PassedOverRule rule = new PassedOverRule(chosen, backups, isScheduleNamed);
         // A copy replaces no cluster, so it may follow a schedule that runs rarely.
         List<CatalogEntry> newer = wanted.isCopy() && isScheduleNamed ? List.of() : lastWithDataAfter(chosen);
-        return firstBetter(chosen, newer, rule::forNewer).or(() -> firstBetter(chosen, backups.withOtherIndices(chosen), rule::forOtherIndices));
+        return firstBetter(chosen, newer, rule::forNewer)
+                .or(() -> firstBetter(chosen, backups.withOtherIndices(chosen), rule::forOtherIndices));
     }
 
     /** One of each kind. An empty run must not hide the one before it. */
@@ -155,15 +170,20 @@ public final class SnapshotChoiceRule {
         return List.copyOf(last.values());
     }
 
-    private Optional<SnapshotChoice> firstBetter(CatalogEntry chosen, List<CatalogEntry> others, Function<CatalogEntry, Optional<String>> advantage) {
-        return others.stream().flatMap(other -> advantage.apply(other).map(why -> text.passedOver(chosen, other, why)).stream()).findFirst();
+    private Optional<SnapshotChoice> firstBetter(
+            CatalogEntry chosen, List<CatalogEntry> others, Function<CatalogEntry, Optional<String>> advantage) {
+        return others.stream()
+                .flatMap(other -> advantage.apply(other).map(why -> text.passedOver(chosen, other, why)).stream())
+                .findFirst();
     }
 
     /** The lost cluster may have had another schedule, whose runs are not among the candidates. */
     private Optional<SnapshotChoice> emptySuccessor(CatalogEntry chosen) {
         return new SuccessorRule(chosen, complete, this::isCandidate)
                 .largerPredecessor()
-                .or(() -> isRecovery() && wanted.schedule().isEmpty() ? new SuccessorRule(chosen, complete, any -> true).largerPredecessor() : Optional.empty())
+                .or(() -> isRecovery() && wanted.schedule().isEmpty()
+                        ? new SuccessorRule(chosen, complete, any -> true).largerPredecessor()
+                        : Optional.empty())
                 .map(lost -> text.emptySuccessor(chosen, lost));
     }
 
@@ -171,28 +191,48 @@ public final class SnapshotChoiceRule {
     private Optional<SnapshotChoice> shrunk(CatalogEntry chosen) {
         boolean selectsAll = chosen.isOfCluster() || !chosen.recordsSelection();
         Map<List<?>, List<CatalogEntry>> bySeries = before(chosen)
-                .filter(other -> wanted.isOfSchedule(other.name()) && (selectsAll || other.selection().equals(chosen.selection())))
-                .collect(Collectors.groupingBy(other -> List.of(other.series(), other.isOfCluster(), other.hasGlobalState()), LinkedHashMap::new, Collectors.toList()));
-        return new ShrinkRule(chosen).lastLarger(List.copyOf(bySeries.values())).map(larger -> text.shrunk(chosen, larger));
+                .filter(other -> wanted.isOfSchedule(other.name())
+                        && (selectsAll || other.selection().equals(chosen.selection())))
+                .collect(Collectors.groupingBy(
+                        other -> List.of(other.series(), other.isOfCluster(), other.hasGlobalState()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return new ShrinkRule(chosen)
+                .lastLarger(List.copyOf(bySeries.values()))
+                .map(larger -> text.shrunk(chosen, larger));
     }
 
     private SnapshotChoice take(CatalogEntry chosen, Predicate<CatalogEntry> canReplaceIt) {
         if (isRecovery()) {
-            List<CatalogEntry> earlier = before(chosen).filter(canReplaceIt).limit(ChoiceText.SHOWN).toList();
-            return new SnapshotChoice.Taken(chosen, text.forRecovery(chosen, after(chosen).findFirst(), earlier.stream().findFirst()), earlier);
+            List<CatalogEntry> earlier =
+                    before(chosen).filter(canReplaceIt).limit(ChoiceText.SHOWN).toList();
+            return new SnapshotChoice.Taken(
+                    chosen,
+                    text.forRecovery(
+                            chosen, after(chosen).findFirst(), earlier.stream().findFirst()),
+                    earlier);
         }
         // Most snapshots can lack the part, so a note looks only at the last one of each kind.
-        List<CatalogEntry> kinds = CatalogEntry.newestOfEach(before(chosen), other -> List.of(other.series(), other.metadata(SnapshotMetadata.SELECTION), other.cluster()));
+        List<CatalogEntry> kinds = CatalogEntry.newestOfEach(
+                before(chosen),
+                other -> List.of(other.series(), other.metadata(SnapshotMetadata.SELECTION), other.cluster()));
         Stream<CatalogEntry> earlier = Stream.concat(
-                kinds.stream().filter(other -> isWider(other, chosen)).filter(canReplaceIt).limit(1),
+                kinds.stream()
+                        .filter(other -> isWider(other, chosen))
+                        .filter(canReplaceIt)
+                        .limit(1),
                 kinds.stream().filter(canReplaceIt).limit(1));
         return new SnapshotChoice.Taken(
                 chosen,
                 text.forRestore(
                         chosen,
-                        after(chosen).filter(CatalogEntry::isComplete).filter(canReplaceIt).findFirst(),
+                        after(chosen)
+                                .filter(CatalogEntry::isComplete)
+                                .filter(canReplaceIt)
+                                .findFirst(),
                         earlier.toList(),
-                        new SuccessorRule(chosen, complete, canReplaceIt).predecessors().stream().findFirst()),
+                        new SuccessorRule(chosen, complete, canReplaceIt)
+                                .predecessors().stream().findFirst()),
                 List.of());
     }
 

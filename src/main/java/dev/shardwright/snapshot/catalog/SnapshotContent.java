@@ -1,15 +1,15 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.Optional;
 import java.util.Set;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import java.util.SortedSet;
-import java.util.function.Supplier;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** The indices of a snapshot. Their sizes are read when they are needed. */
 final class SnapshotContent {
@@ -23,7 +23,9 @@ final class SnapshotContent {
         this.info = info;
         this.read = sizes;
         Set<String> streams = Set.copyOf(info.dataStreams());
-        info.indices().forEach(index -> owners.put(index, MemberNames.stream(index, streams).orElse(index)));
+        info.indices()
+                .forEach(index ->
+                        owners.put(index, MemberNames.stream(index, streams).orElse(index)));
         info.featureIndices().forEach(owners::remove);
         this.names = new TreeSet<>(streams);
         names.addAll(owners.values());

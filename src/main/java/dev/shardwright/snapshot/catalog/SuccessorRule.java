@@ -21,7 +21,9 @@ record SuccessorRule(CatalogEntry chosen, List<CatalogEntry> newestFirst, Predic
     List<CatalogEntry> predecessors() {
         Map<Optional<String>, CatalogEntry> last = new LinkedHashMap<>();
         for (CatalogEntry other : newestFirst.subList(newestFirst.indexOf(chosen), newestFirst.size())) {
-            boolean isOfAnother = chosen.cluster().isPresent() && other.cluster().isPresent() && !other.cluster().equals(chosen.cluster());
+            boolean isOfAnother = chosen.cluster().isPresent()
+                    && other.cluster().isPresent()
+                    && !other.cluster().equals(chosen.cluster());
             if (isOfAnother && last.size() < CLUSTERS && !last.containsKey(other.cluster()) && counts.test(other)) {
                 last.put(other.cluster(), other);
             }
@@ -31,10 +33,15 @@ record SuccessorRule(CatalogEntry chosen, List<CatalogEntry> newestFirst, Predic
 
     /** A predecessor with more than twice the size of the chosen snapshot, and of the first one of its cluster. */
     Optional<CatalogEntry> largerPredecessor() {
-        return predecessors().stream().filter(lost -> lost.bytes() > 2 * chosen.bytes() && lost.bytes() > 2 * first().bytes()).findFirst();
+        return predecessors().stream()
+                .filter(lost -> lost.bytes() > 2 * chosen.bytes() && lost.bytes() > 2 * first().bytes())
+                .findFirst();
     }
 
     private CatalogEntry first() {
-        return newestFirst.reversed().stream().filter(other -> other.cluster().equals(chosen.cluster()) && counts.test(other)).findFirst().orElse(chosen);
+        return newestFirst.reversed().stream()
+                .filter(other -> other.cluster().equals(chosen.cluster()) && counts.test(other))
+                .findFirst()
+                .orElse(chosen);
     }
 }

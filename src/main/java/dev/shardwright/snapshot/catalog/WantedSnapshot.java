@@ -1,15 +1,15 @@
 package dev.shardwright.snapshot.catalog;
 
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a user asks of a catalog.
@@ -18,7 +18,13 @@ import dev.shardwright.kubernetes.Timestamps;
  * @param isCopy whether the data goes into another cluster, while the original lives on
  * @param part what a Restore needs; empty for a recovery, which needs the whole cluster
  */
-public record WantedSnapshot(Optional<String> schedule, Optional<String> before, Optional<String> since, Optional<String> name, boolean isCopy, Optional<Part> part) {
+public record WantedSnapshot(
+        Optional<String> schedule,
+        Optional<String> before,
+        Optional<String> since,
+        Optional<String> name,
+        boolean isCopy,
+        Optional<Part> part) {
 
     /** The indices and the state that a Restore names. */
     public interface Part {
@@ -34,12 +40,24 @@ public record WantedSnapshot(Optional<String> schedule, Optional<String> before,
     }
 
     public static WantedSnapshot forRecovery(RestoreFrom from, boolean isCopy) {
-        return new WantedSnapshot(Optional.ofNullable(from.schedule()), Optional.ofNullable(from.before()), Optional.ofNullable(from.since()), Optional.ofNullable(from.snapshot()), isCopy, Optional.empty());
+        return new WantedSnapshot(
+                Optional.ofNullable(from.schedule()),
+                Optional.ofNullable(from.before()),
+                Optional.ofNullable(from.since()),
+                Optional.ofNullable(from.snapshot()),
+                isCopy,
+                Optional.empty());
     }
 
     public static WantedSnapshot forRestore(RestoreSpec spec, Part part) {
         Optional<RestoreSpec.Latest> latest = Optional.ofNullable(spec.latest());
-        return new WantedSnapshot(latest.map(RestoreSpec.Latest::scheduleName), latest.map(RestoreSpec.Latest::before), Optional.empty(), Optional.empty(), false, Optional.of(part));
+        return new WantedSnapshot(
+                latest.map(RestoreSpec.Latest::scheduleName),
+                latest.map(RestoreSpec.Latest::before),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.of(part));
     }
 
     public Optional<Instant> time() {
@@ -49,12 +67,17 @@ public record WantedSnapshot(Optional<String> schedule, Optional<String> before,
     /** The field and its value, if that is no time. The API server checks only the form. */
     public Optional<String> invalidTime() {
         Predicate<String> isInvalid = text -> Timestamps.parse(text).isEmpty();
-        return before.filter(isInvalid).map("before: "::concat).or(() -> since.filter(isInvalid).map("since: "::concat));
+        return before.filter(isInvalid).map("before: "::concat).or(() -> since.filter(isInvalid)
+                .map("since: "::concat));
     }
 
     /** People copy times without fractions of a second. */
     public boolean isInTime(CatalogEntry snapshot) {
-        return time().filter(snapshot.summary().end().orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS)::isAfter).isEmpty() && since.flatMap(Timestamps::parse).filter(snapshot.start()::isBefore).isEmpty();
+        return time().filter(snapshot.summary().end().orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS)::isAfter)
+                        .isEmpty()
+                && since.flatMap(Timestamps::parse)
+                        .filter(snapshot.start()::isBefore)
+                        .isEmpty();
     }
 
     public boolean isOfSchedule(String snapshot) {

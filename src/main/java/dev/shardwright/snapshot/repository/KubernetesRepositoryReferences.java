@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.IdentitySupport;
@@ -13,6 +12,7 @@ import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.cache.CacheIndex;
+import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -42,19 +42,25 @@ final class KubernetesRepositoryReferences implements RepositoryReferences, Work
             KubernetesClient client,
             ClusterLink link,
             IndexerResourceCache<SnapshotRepository> repositories,
- IndexerResourceCache<Snapshot> snapshots,
+            IndexerResourceCache<Snapshot> snapshots,
             Consumer<ResourceID> changed) {
         this.client = client;
         this.link = link;
         this.byCluster = new CacheIndex<>(repositories, "cluster", any -> List.of(RepositoryConflicts.cluster(any)));
         this.byStorage = new CacheIndex<>(repositories, "storage", Writer::keysOf);
-        this.snapshots = new CacheIndex<>(snapshots, "repository", any -> repositoryOf(any).stream().map(CacheIndex::key).toList());
+        this.snapshots = new CacheIndex<>(snapshots, "repository", any -> repositoryOf(any).stream()
+                .map(CacheIndex::key)
+                .toList());
         this.secrets = new NamedSecrets(client, changed);
     }
 
     /** Empty for a Snapshot that cannot be read. */
     static Set<ResourceID> repositoryOf(Snapshot snapshot) {
-        return !Unreadable.in(snapshot).isEmpty() ? Set.of() : Set.of(new ResourceID(snapshot.getSpec().repositoryRef().name(), snapshot.getMetadata().getNamespace()));
+        return !Unreadable.in(snapshot).isEmpty()
+                ? Set.of()
+                : Set.of(new ResourceID(
+                        snapshot.getSpec().repositoryRef().name(),
+                        snapshot.getMetadata().getNamespace()));
     }
 
     @Override

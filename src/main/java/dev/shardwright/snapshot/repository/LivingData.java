@@ -1,15 +1,15 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.Comparator;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
-import dev.shardwright.elasticsearch.selection.Expressions;
-import java.util.HashMap;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.Selection;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.shardwright.elasticsearch.selection.Selection;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,7 +31,8 @@ record LivingData(IndexList indices, List<DataStreamInfo> streams) {
 
     /** The indices and data streams that a Snapshot with these spec.indices would save. */
     SortedSet<String> savedBy(List<String> patterns) {
-        return new TreeSet<>(Selection.forBackup(new Expressions(patterns), indices, streams, true).names());
+        return new TreeSet<>(Selection.forBackup(new Expressions(patterns), indices, streams, true)
+                .names());
     }
 
     /** When each index and data stream was created, if that is known. */
@@ -39,7 +40,10 @@ record LivingData(IndexList indices, List<DataStreamInfo> streams) {
         Map<String, Instant> created = new HashMap<>();
         indices.readable().forEach(index -> created.put(index.name(), created(index)));
         for (DataStreamInfo stream : streams) {
-            stream.all().stream().map(index -> created.getOrDefault(index, Instant.EPOCH)).min(Comparator.naturalOrder()).ifPresent(first -> created.put(stream.name(), first));
+            stream.all().stream()
+                    .map(index -> created.getOrDefault(index, Instant.EPOCH))
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(first -> created.put(stream.name(), first));
         }
         return created;
     }

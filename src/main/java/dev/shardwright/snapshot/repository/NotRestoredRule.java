@@ -1,20 +1,19 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
-import java.util.stream.Stream;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.shardwright.api.snapshot.RunRange;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.steps.Marks;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the runs of lost clusters that may have data which did not come back. Retention must not delete them.
@@ -29,13 +28,18 @@ final class NotRestoredRule {
      * @param earlier the snapshots of other clusters, the newest first
      * @param unreadable nobody knows what these have
      */
-    static List<RunRange> runs(List<CatalogEntry> earlier, List<ListedSnapshot> unreadable, List<Marks.Restored> restores) {
+    static List<RunRange> runs(
+            List<CatalogEntry> earlier, List<ListedSnapshot> unreadable, List<Marks.Restored> restores) {
         Set<String> replaced = new HashSet<>();
         earlier.stream()
                 .collect(groupingBy(CatalogEntry::cluster))
                 .values()
                 .forEach(ofCluster -> replaced.addAll(replaced(ofCluster, sources(ofCluster, restores))));
-        return ranges(Stream.concat(earlier.stream().filter(CatalogEntry::hasData).map(CatalogEntry::name), unreadable.stream().map(ListedSnapshot::name)), replaced);
+        return ranges(
+                Stream.concat(
+                        earlier.stream().filter(CatalogEntry::hasData).map(CatalogEntry::name),
+                        unreadable.stream().map(ListedSnapshot::name)),
+                replaced);
     }
 
     /** The snapshots from which a cluster came back. What it had restored while it ran does not count. */
@@ -44,12 +48,16 @@ final class NotRestoredRule {
         return newestFirst.stream()
                 .filter(snapshot -> restores.stream()
                         .filter(restore -> restore.snapshot().equals(snapshot.name()))
-                        .anyMatch(restore -> restore.isRecovery() || (hasTakenAll(restore, snapshot) && restore.startedAt().isAfter(lastSeen))))
+                        .anyMatch(restore -> restore.isRecovery()
+                                || (hasTakenAll(restore, snapshot)
+                                        && restore.startedAt().isAfter(lastSeen))))
                 .toList();
     }
 
     private static boolean hasTakenAll(Marks.Restored restore, CatalogEntry snapshot) {
-        return restore.allIndices() && (restore.hiddenData() || snapshot.metadata(SnapshotMetadata.HIDDEN).isEmpty());
+        return restore.allIndices()
+                && (restore.hiddenData()
+                        || snapshot.metadata(SnapshotMetadata.HIDDEN).isEmpty());
     }
 
     /**
@@ -82,14 +90,16 @@ final class NotRestoredRule {
      * a dot, or of one from a list of names: in releases up to 8fb973cb, * selected no hidden index.
      */
     private static boolean hasIndicesOf(CatalogEntry source, CatalogEntry older) {
-        boolean isWider = source.isOfCluster()
-                && (older.isOfCluster() || older.hasOnlyExclusions());
+        boolean isWider = source.isOfCluster() && (older.isOfCluster() || older.hasOnlyExclusions());
         return source.selection().equals(older.selection())
                 || older.namesNotIn(source).stream().allMatch(name -> isWider && !name.startsWith("."));
     }
 
     private static List<RunRange> ranges(Stream<String> snapshots, Set<String> replaced) {
-        List<String> runs = snapshots.filter(name -> SnapshotMetadata.schedule(name).isPresent()).sorted().toList();
+        List<String> runs = snapshots
+                .filter(name -> SnapshotMetadata.schedule(name).isPresent())
+                .sorted()
+                .toList();
         List<RunRange> ranges = new ArrayList<>();
         boolean isOpen = false;
         for (String run : runs) {

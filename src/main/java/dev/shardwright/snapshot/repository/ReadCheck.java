@@ -1,20 +1,20 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.function.BiConsumer;
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import java.util.Comparator;
-import dev.shardwright.workflow.FailedException;
-import java.util.List;
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
-import java.util.Optional;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.trust.ReadErrors;
-import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.workflow.FailedException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Checks that the snapshots of a repository can be read. The verification of Elasticsearch does not show this: it uses
@@ -25,7 +25,8 @@ import dev.shardwright.connection.TargetCluster;
  * @param found the registration in the cluster
  * @param damaged is called with a snapshot, and an error that names a missing or damaged file
  */
-record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReader reader, BiConsumer<String, String> damaged) {
+record ReadCheck(
+        TargetCluster cluster, Registration found, SnapshotCatalogReader reader, BiConsumer<String, String> damaged) {
     /**
      * Reads a snapshot, and returns its name; empty if there is none.
      *
@@ -34,13 +35,16 @@ record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReade
      */
     Optional<String> read(Optional<String> known) {
         // The client sends no name that could be a pattern, such as -a.
-        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0)) && problem(name).isEmpty()).isPresent()) {
+        if (known.filter(name -> Character.isLetterOrDigit(name.charAt(0))
+                        && problem(name).isEmpty())
+                .isPresent()) {
             return known;
         }
         reader.forget();
         SnapshotCatalog catalog = reader.read(cluster, found.name(), list(known));
         Optional<CatalogEntry> newest = catalog.newestFirst().stream()
-                .filter(snapshot -> snapshot.summary().state() != SnapshotInfo.State.IN_PROGRESS) // these are not read from files
+                .filter(snapshot ->
+                        snapshot.summary().state() != SnapshotInfo.State.IN_PROGRESS) // these are not read from files
                 .findFirst();
         checkUnreadable(catalog, newest, known);
         if (catalog.size() == 0 && known.isPresent() && found.hidesMissingLocation()) {
@@ -66,7 +70,9 @@ record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReade
         if (problem.isEmpty()) {
             return;
         }
-        boolean isOld = !first.equals(known) && newest.filter(last -> catalog.unreadableSince(last.start()).isEmpty()).isPresent();
+        boolean isOld = !first.equals(known)
+                && newest.filter(last -> catalog.unreadableSince(last.start()).isEmpty())
+                        .isPresent();
         if (known.isPresent() || !isOld) {
             report(first.get(), problem.get());
         }
@@ -77,8 +83,12 @@ record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReade
 
     private Optional<Diagnosis> problem(String snapshot) {
         return switch (cluster.ask(api -> api.snapshot(found.name(), snapshot))) {
-            case Outcome.Accepted<Optional<SnapshotInfo>>(var info) -> info.isPresent() ? Optional.empty()
-                    : Optional.of(new Diagnosis(SnapshotReason.NotVerified, "snapshot_missing_exception: [" + ShortText.of(snapshot, 255) + "] is missing"));
+            case Outcome.Accepted<Optional<SnapshotInfo>>(var info) ->
+                info.isPresent()
+                        ? Optional.empty()
+                        : Optional.of(new Diagnosis(
+                                SnapshotReason.NotVerified,
+                                "snapshot_missing_exception: [" + ShortText.of(snapshot, 255) + "] is missing"));
             case Outcome.Refused<Optional<SnapshotInfo>>(var why) -> Optional.of(Diagnosis.of(why));
         };
     }
@@ -89,7 +99,8 @@ record ReadCheck(TargetCluster cluster, Registration found, SnapshotCatalogReade
         return switch (first instanceof Outcome.Refused<List<ListedSnapshot>> ? askForList() : first) {
             case Outcome.Accepted<List<ListedSnapshot>>(var snapshots) -> snapshots;
             case Outcome.Refused<List<ListedSnapshot>>(var why) -> {
-                if (first instanceof Outcome.Refused<List<ListedSnapshot>>(var earlier) && earlier.reason().equals(why.reason())) {
+                if (first instanceof Outcome.Refused<List<ListedSnapshot>>(var earlier)
+                        && earlier.reason().equals(why.reason())) {
                     report(known.orElse("_all"), Diagnosis.of(why));
                 }
                 throw unreadable(Diagnosis.of(why));

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.snapshot.verification.CarriedCounts;
-import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.api.snapshot.RecoveryChoiceBuilder;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotChoice;
 import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 
 /** Writes down the choice for a cluster that waits for its data. */
 final class RecoveryChoiceReport {
@@ -20,13 +20,16 @@ final class RecoveryChoiceReport {
         return switch (SnapshotChoiceRule.choose(catalog, wanted)) {
             case SnapshotChoice.NoneFits none -> report.message(none.why());
             case SnapshotChoice.Unclear unclear -> report.message(unclear.why());
-            case SnapshotChoice.Taken(var chosen, var notes, var earlier) -> report.snapshot(chosen.name())
-                    .partial(!chosen.isComplete())
-                    .globalState(chosen.hasGlobalState())
-                    .featureStates(chosen.summary().featureStates())
-                    .counted(chosen.isComplete() && !CarriedCounts.in(chosen.info()).isEmpty())
-                    .alternatives(earlier.stream().map(CatalogEntry::describe).toList())
-                    .message(notes.isEmpty() ? null : String.join(". ", notes));
+            case SnapshotChoice.Taken(var chosen, var notes, var earlier) ->
+                report.snapshot(chosen.name())
+                        .partial(!chosen.isComplete())
+                        .globalState(chosen.hasGlobalState())
+                        .featureStates(chosen.summary().featureStates())
+                        .counted(chosen.isComplete()
+                                && !CarriedCounts.in(chosen.info()).isEmpty())
+                        .alternatives(
+                                earlier.stream().map(CatalogEntry::describe).toList())
+                        .message(notes.isEmpty() ? null : String.join(". ", notes));
         };
     }
 }

@@ -1,29 +1,29 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import java.util.stream.Stream;
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryPointBuilder;
-import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.api.RestoreFrom;
-import java.util.Set;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotChoice;
 import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
-import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Says what a recovery from a repository would do now. Only the repository that spec.restoreFrom names asks for an action.
@@ -39,20 +39,44 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
 
     /** @param resources the Snapshots of the repository */
     RecoveryPoint of(SnapshotCatalog catalog, LivingData living, List<Snapshot> resources) {
-        RecoveryPointBuilder point = point()
-                .newest(catalog.newestFirst().stream().filter(CatalogEntry::isComplete).findFirst().map(CatalogEntry::name).orElse(null))
-                .unreadable(RecoveryPoint.Parts.of(catalog.unreadable().stream().map(one -> ShortText.of(one.name(), 255)).toList()));
+        RecoveryPointBuilder point = point().newest(catalog.newestFirst().stream()
+                        .filter(CatalogEntry::isComplete)
+                        .findFirst()
+                        .map(CatalogEntry::name)
+                        .orElse(null))
+                .unreadable(RecoveryPoint.Parts.of(catalog.unreadable().stream()
+                        .map(one -> ShortText.of(one.name(), 255))
+                        .toList()));
         if (catalog.size() == 0) {
             return finish(withoutSnapshot(point, living));
         }
-        return finish(switch (SnapshotChoiceRule.choose(catalog, WantedSnapshot.forRecovery(from(), isCopy()))) {
-            case SnapshotChoice.NoneFits(var why) -> stops(point, why).kept(keptBefore());
-            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why)
-                    // With one candidate, the rule has stopped before it compared any.
-                    .kept(Stream.concat(candidates.stream().map(CatalogEntry::name), candidates.size() == 1 ? keptBefore().stream() : Stream.empty()).distinct().toList());
-            case SnapshotChoice.Taken taken when isTooLarge(taken.snapshot().info()) -> stops(point, "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and " + taken.snapshot().describe() + " has more");
-            case SnapshotChoice.Taken taken -> restores(point, new UnsavedDataRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
-        });
+        return finish(
+                switch (SnapshotChoiceRule.choose(catalog, WantedSnapshot.forRecovery(from(), isCopy()))) {
+                    case SnapshotChoice.NoneFits(var why) -> stops(point, why).kept(keptBefore());
+                    case SnapshotChoice.Unclear(var why, var candidates) ->
+                        stops(point, why)
+                                // With one candidate, the rule has stopped before it compared any.
+                                .kept(Stream.concat(
+                                                candidates.stream().map(CatalogEntry::name),
+                                                candidates.size() == 1 ? keptBefore().stream() : Stream.empty())
+                                        .distinct()
+                                        .toList());
+                    case SnapshotChoice.Taken taken
+                    when isTooLarge(taken.snapshot().info()) ->
+                        stops(
+                                point,
+                                "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and "
+                                        + taken.snapshot().describe() + " has more");
+                    case SnapshotChoice.Taken taken ->
+                        restores(
+                                point,
+                                new UnsavedDataRule(
+                                        taken.snapshot(),
+                                        patterns(taken.snapshot(), resources),
+                                        living,
+                                        from(),
+                                        isCopy()));
+                });
     }
 
     private static boolean isTooLarge(SnapshotInfo snapshot) {
@@ -61,14 +85,17 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
 
     /** A status that was lost may have kept any snapshot. */
     RecoveryPoint notReadYet() {
-        return finish(point().outcome(RecoveryPoint.Outcome.Unknown).kept(List.of(RecoveryPoint.ALL)).message("the repository has not been read yet"));
+        return finish(point().outcome(RecoveryPoint.Outcome.Unknown)
+                .kept(List.of(RecoveryPoint.ALL))
+                .message("the repository has not been read yet"));
     }
 
     /** What the last point has kept stays kept. */
     RecoveryPoint unknown(String why) {
         return finish(point().outcome(RecoveryPoint.Outcome.Unknown)
                 .kept(last().map(RecoveryPoint::kept).orElse(List.of(RecoveryPoint.ALL)))
-                .message("what a recovery would bring back is not known: " + why + sentence("Before, it would have used", keptBefore()))
+                .message("what a recovery would bring back is not known: " + why
+                        + sentence("Before, it would have used", keptBefore()))
                 .action("find out why the snapshots cannot be compared with the cluster: see status.recoveryPoint"));
     }
 
@@ -77,23 +104,30 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
     }
 
     private List<String> keptBefore() {
-        return last().map(RecoveryPoint::kept).filter(kept -> !kept.contains(RecoveryPoint.ALL)).orElse(List.of());
+        return last().map(RecoveryPoint::kept)
+                .filter(kept -> !kept.contains(RecoveryPoint.ALL))
+                .orElse(List.of());
     }
 
     private RecoveryPointBuilder withoutSnapshot(RecoveryPointBuilder point, LivingData living) {
         Set<String> data = living.savedBy(List.of());
         boolean waits = from().waitsIfNone(isCopy());
-        String result = "a recovery would " + (waits ? "wait" : "start empty") + ", because SnapshotRepository " + point.repository() + " has no snapshot";
+        String result = "a recovery would " + (waits ? "wait" : "start empty") + ", because SnapshotRepository "
+                + point.repository() + " has no snapshot";
         return point.outcome(waits ? RecoveryPoint.Outcome.Stops : RecoveryPoint.Outcome.StartsEmpty)
                 .missing(RecoveryPoint.Parts.of(data))
                 .message(result)
-                .action(waits || !data.isEmpty() ? "take a Snapshot" + (isCopy() ? " of the original: " : ": ") + result : null);
+                .action(
+                        waits || !data.isEmpty()
+                                ? "take a Snapshot" + (isCopy() ? " of the original: " : ": ") + result
+                                : null);
     }
 
     private static RecoveryPointBuilder stops(RecoveryPointBuilder point, String why) {
         return point.outcome(RecoveryPoint.Outcome.Stops)
                 .message("a recovery would stop, and say: " + why)
-                .action("check the backups: a recovery would stop and wait for you. See status.recoveryPoint, and " + PAGE);
+                .action("check the backups: a recovery would stop and wait for you. See status.recoveryPoint, and "
+                        + PAGE);
     }
 
     private RecoveryPointBuilder restores(RecoveryPointBuilder point, UnsavedDataRule rule) {
@@ -107,24 +141,33 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                 .missing(RecoveryPoint.Parts.of(missing))
                 .excluded(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.EXCLUDED)))
                 .newer(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.NEWER)))
-                .message("a recovery would go back to " + Timestamps.text(chosen.start()) + ", with snapshot " + ShortText.of(chosen.name(), 255)
+                .message("a recovery would go back to " + Timestamps.text(chosen.start()) + ", with snapshot "
+                        + ShortText.of(chosen.name(), 255)
                         + sentence("Missing", missing)
                         + sentence("Excluded", losses.get(UnsavedDataRule.Cause.EXCLUDED))
                         + sentence("Newer than the snapshot", losses.get(UnsavedDataRule.Cause.NEWER)))
-                .action(isCopy() ? null : action(missing, Optional.ofNullable(point.unreadable())).orElse(null));
+                .action(
+                        isCopy()
+                                ? null
+                                : action(missing, Optional.ofNullable(point.unreadable()))
+                                        .orElse(null));
     }
 
     private Optional<String> action(List<String> missing, Optional<RecoveryPoint.Parts> unreadable) {
         if (from().snapshot() != null) {
-            return Optional.of("remove spec.restoreFrom.snapshot: the next recovery would go back to " + from().snapshot());
+            return Optional.of(
+                    "remove spec.restoreFrom.snapshot: the next recovery would go back to " + from().snapshot());
         }
         if (from().before() != null) {
             return Optional.of("remove spec.restoreFrom.before: the next recovery would go back to " + from().before());
         }
         if (!missing.isEmpty()) {
-            return Optional.of("a recovery would not bring back " + listed(missing) + ". Let the next snapshot save that, or exclude it: " + PAGE);
+            return Optional.of("a recovery would not bring back " + listed(missing)
+                    + ". Let the next snapshot save that, or exclude it: " + PAGE);
         }
-        return unreadable.map(lost -> "find out why these snapshots cannot be read, then put their files back or delete them: " + listed(lost.names()));
+        return unreadable.map(
+                lost -> "find out why these snapshots cannot be read, then put their files back or delete them: "
+                        + listed(lost.names()));
     }
 
     /** The Snapshot of a lost cluster can be gone, but each one with the same selection has the same patterns. */
@@ -134,9 +177,12 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                 .distinct()
                 .filter(patterns -> SnapshotMetadata.selection(patterns).equals(snapshot.selection()))
                 .findFirst()
-                // Releases up to 8fb973cb added the prefix of a drill to the patterns, and recorded those of the template.
+                // Releases up to 8fb973cb added the prefix of a drill to the patterns, and recorded those of the
+                // template.
                 .or(() -> resources.stream()
-                        .filter(run -> !snapshot.isOfCluster() && Labels.annotation(run, SnapshotMetadata.SELECTION).equals(Optional.of(snapshot.selection())))
+                        .filter(run -> !snapshot.isOfCluster()
+                                && Labels.annotation(run, SnapshotMetadata.SELECTION)
+                                        .equals(Optional.of(snapshot.selection())))
                         .map(run -> run.getSpec().indices())
                         .findFirst());
     }
@@ -150,11 +196,15 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
     }
 
     private RecoveryPointBuilder point() {
-        return RecoveryPointBuilder.builder().repository(repository.getMetadata().getName()).request(request());
+        return RecoveryPointBuilder.builder()
+                .repository(repository.getMetadata().getName())
+                .request(request());
     }
 
     private RecoveryPoint finish(RecoveryPointBuilder point) {
-        return point.action(declared.isPresent() ? point.action() : null).kept(declared.isPresent() && !isCopy() ? point.kept() : List.of()).build();
+        return point.action(declared.isPresent() ? point.action() : null)
+                .kept(declared.isPresent() && !isCopy() ? point.kept() : List.of())
+                .build();
     }
 
     private RestoreFrom from() {

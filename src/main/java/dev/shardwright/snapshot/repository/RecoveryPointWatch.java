@@ -1,24 +1,24 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.Collections;
-import dev.shardwright.elasticsearch.data.DataApi;
-import dev.shardwright.kubernetes.Digest;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.WorkflowRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Keeps status.recoveryPoint of a repository current. It reads the bucket only after a check of the repository, after a
@@ -39,7 +39,11 @@ final class RecoveryPointWatch {
     private Instant notBefore = Instant.MIN;
 
     /** Returns after which time it must be called again; empty if the point is current. */
-    Optional<Duration> update(WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run, RepositoryReferences references, TargetCluster cluster, SnapshotCatalogReader reader) {
+    Optional<Duration> update(
+            WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run,
+            RepositoryReferences references,
+            TargetCluster cluster,
+            SnapshotCatalogReader reader) {
         SnapshotRepository repository = run.resource();
         Optional<RecoveryPointReport> wanted = report(repository, references);
         if (wanted.isEmpty()) {
@@ -48,8 +52,12 @@ final class RecoveryPointWatch {
         }
         RecoveryPointReport report = wanted.get();
         List<Snapshot> resources = references.snapshots(repository);
-        
-        Optional<Occasion> occasion = Optional.of(new Occasion(report.request(), report.declared().isPresent(), repository.getStatus().verifiedAt(), ended(resources)));
+
+        Optional<Occasion> occasion = Optional.of(new Occasion(
+                report.request(),
+                report.declared().isPresent(),
+                repository.getStatus().verifiedAt(),
+                ended(resources)));
         if (report.last().isPresent() && occasion.equals(done)) {
             return Optional.empty();
         }
@@ -59,7 +67,8 @@ final class RecoveryPointWatch {
         done = Optional.empty();
         try {
             // In this order, an index that is created meanwhile cannot seem to be missing.
-            LivingData living = new LivingData(cluster.require(DataApi::listIndices), cluster.ask(DataApi::dataStreams));
+            LivingData living =
+                    new LivingData(cluster.require(DataApi::listIndices), cluster.ask(DataApi::dataStreams));
             write(run, report.of(stored(cluster, Registration.name(repository), reader), living, resources));
             done = occasion;
             failingSince = Optional.empty();
@@ -81,40 +90,54 @@ final class RecoveryPointWatch {
 
     /** Called before the repository becomes ready, because retention begins then. */
     void holdRetention(WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run, RepositoryReferences references) {
-        report(run.resource(), references).filter(report -> report.declared().isPresent() && report.last().isEmpty()).ifPresent(report -> {
-            done = Optional.empty();
-            write(run, report.notReadYet());
-        });
+        report(run.resource(), references)
+                .filter(report -> report.declared().isPresent() && report.last().isEmpty())
+                .ifPresent(report -> {
+                    done = Optional.empty();
+                    write(run, report.notReadYet());
+                });
     }
 
     /** A repository that has failed its check promises nothing. */
-    SnapshotRepositoryStatus withdraw(SnapshotRepositoryStatus failed, SnapshotRepository repository, RepositoryReferences references) {
+    SnapshotRepositoryStatus withdraw(
+            SnapshotRepositoryStatus failed, SnapshotRepository repository, RepositoryReferences references) {
         done = Optional.empty();
         return report(repository, references)
                 .filter(any -> failed.recoveryPoint() != null)
-                .map(report -> report.unknown("SnapshotRepository " + repository.getMetadata().getName() + " is not ready"))
+                .map(report -> report.unknown(
+                        "SnapshotRepository " + repository.getMetadata().getName() + " is not ready"))
                 .map(point -> failed.toBuilder().recoveryPoint(point).build())
                 .orElse(failed);
     }
 
     /** Empty if no recovery of a managed cluster would read this repository, or if one runs. */
-    private static Optional<RecoveryPointReport> report(SnapshotRepository repository, RepositoryReferences references) {
+    private static Optional<RecoveryPointReport> report(
+            SnapshotRepository repository, RepositoryReferences references) {
         RecoveryState recovery = references.recovery(repository);
         Optional<RestoreFrom> declared = recovery.declared().filter(from -> from.names(repository));
-        return references.clusterUuid(repository)
-                .filter(any -> !recovery.isOpen() && (declared.isPresent() || !repository.getSpec().readOnly()))
+        return references
+                .clusterUuid(repository)
+                .filter(any -> !recovery.isOpen()
+                        && (declared.isPresent() || !repository.getSpec().readOnly()))
                 .map(uuid -> new RecoveryPointReport(repository, declared, uuid));
     }
 
     /** A snapshot in progress would be lost with its cluster. */
     private static SnapshotCatalog stored(TargetCluster cluster, String repository, SnapshotCatalogReader reader) {
-        return reader.read(cluster, repository, cluster.require(api -> api.listSnapshots(repository)).stream()
-                .filter(listed -> !listed.state().equals(Optional.of(SnapshotInfo.State.IN_PROGRESS)))
-                .toList());
+        return reader.read(
+                cluster,
+                repository,
+                cluster.require(api -> api.listSnapshots(repository)).stream()
+                        .filter(listed -> !listed.state().equals(Optional.of(SnapshotInfo.State.IN_PROGRESS)))
+                        .toList());
     }
 
     private static String ended(List<Snapshot> resources) {
-        return Digest.shortOf(resources.stream().filter(Snapshot::hasFinished).map(snapshot -> snapshot.getMetadata().getUid()).sorted().toList());
+        return Digest.shortOf(resources.stream()
+                .filter(Snapshot::hasFinished)
+                .map(snapshot -> snapshot.getMetadata().getUid())
+                .sorted()
+                .toList());
     }
 
     private static void write(WorkflowRun<SnapshotRepository, SnapshotRepositoryStatus> run, RecoveryPoint point) {

@@ -1,8 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
-import dev.shardwright.snapshot.catalog.WantedSnapshot;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.RestoreFrom;
@@ -18,12 +15,13 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
-import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
 import dev.shardwright.snapshot.repository.Registration.Usability;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.workflow.FailedException;
@@ -140,7 +138,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             Duration valid = verifiedFor().orElse(POLL);
             run.repeatAfter(again.filter(pause -> pause.compareTo(valid) < 0).orElse(valid));
         } catch (FailedException e) {
-            run.write(memory.recoveryPoint.withdraw(report().failed(e.reason(), e.getMessage()), run.resource(), references));
+            run.write(memory.recoveryPoint.withdraw(
+                    report().failed(e.reason(), e.getMessage()), run.resource(), references));
             run.repeatAfter(retry);
         } catch (WaitingException e) {
             run.write(waiting(e));
@@ -153,12 +152,18 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
         registerReadOnly();
         require(api -> api.verifyRepository(wanted.name()));
-        RecoveryChoice choice = RecoveryChoiceReport.of(catalog(), WantedSnapshot.forRecovery(from, run.resource().getSpec().readOnly()))
+        RecoveryChoice choice = RecoveryChoiceReport.of(
+                        catalog(),
+                        WantedSnapshot.forRecovery(
+                                from, run.resource().getSpec().readOnly()))
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(failedAttempts)
                 .build();
-        run.write(
-                report().restoring().toBuilder().recovery(choice).earlier(null).recoveryPoint(null).build());
+        run.write(report().restoring().toBuilder()
+                .recovery(choice)
+                .earlier(null)
+                .recoveryPoint(null)
+                .build());
         run.repeatAfter(choice.snapshot() == null ? RETRY : VERIFICATION_PERIOD);
     }
 
@@ -286,7 +291,13 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 && !earlier.get().succeeded()
                 && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
             retry = VERIFICATION_PERIOD;
-            throw new FailedException(SnapshotReason.SecondWriter, new Marks(cluster).unreadableRestore().map(why -> why + ". Also, ").orElse("") + Succession.refusal(run.resource(), earlier.get()));
+            throw new FailedException(
+                    SnapshotReason.SecondWriter,
+                    new Marks(cluster)
+                                    .unreadableRestore()
+                                    .map(why -> why + ". Also, ")
+                                    .orElse("")
+                            + Succession.refusal(run.resource(), earlier.get()));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
         if (!unknown.isEmpty() && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
@@ -347,11 +358,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private Optional<String> read(Registration found, Optional<String> notDurable, DoubtCheck doubts) {
         Optional<String> known = report().readSnapshot();
         try {
-            return new ReadCheck(
-                            cluster,
-                            found,
-                            memory.catalog, doubts::unreadable)
-                    .read(known);
+            return new ReadCheck(cluster, found, memory.catalog, doubts::unreadable).read(known);
         } catch (FailedException e) {
             throw notDurable.isEmpty()
                     ? e

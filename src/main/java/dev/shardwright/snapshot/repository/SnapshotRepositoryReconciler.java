@@ -1,13 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.kubernetes.cache.InformerConfigurations;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.connection.ConnectionPool;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.kubernetes.status.EventWriter;
 import dev.shardwright.workflow.reconcile.WorkflowReconciler;
@@ -21,6 +20,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
@@ -61,7 +61,8 @@ public final class SnapshotRepositoryReconciler
                         .withOnUpdateFilter((after, before) -> after.hasFinished() != before.hasFinished())
                         .build(),
                 context);
-        references = new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), snapshots, signal::changed);
+        references =
+                new KubernetesRepositoryReferences(client, link, context.getPrimaryCache(), snapshots, signal::changed);
         directory.onChange(context.getPrimaryCache(), signal::changed);
         signal.onUpdate(Evidence::hasChanged);
         return List.of(signal, snapshots);

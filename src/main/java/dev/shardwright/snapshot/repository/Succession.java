@@ -1,17 +1,15 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.steps.Marks;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +24,9 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
 
     /** The newest snapshot that names its cluster. */
     private static Optional<CatalogEntry> ofLastWriter(SnapshotCatalog catalog) {
-        return catalog.newestFirst().stream().filter(snapshot -> snapshot.cluster().isPresent()).findFirst();
+        return catalog.newestFirst().stream()
+                .filter(snapshot -> snapshot.cluster().isPresent())
+                .findFirst();
     }
 
     /** That snapshot, unless it is of this cluster. */
@@ -36,8 +36,11 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
 
     /** The unreadable snapshots that a later writer may have taken. */
     static List<String> ofUnknownWriter(SnapshotCatalog catalog) {
-        return ofLastWriter(catalog).or(() -> catalog.newestFirst().stream().findFirst())
-                .map(last -> catalog.unreadableSince(last.start())).orElse(catalog.unreadable()).stream()
+        return ofLastWriter(catalog)
+                .or(() -> catalog.newestFirst().stream().findFirst())
+                .map(last -> catalog.unreadableSince(last.start()))
+                .orElse(catalog.unreadable())
+                .stream()
                 .filter(ListedSnapshot::canBeRequested)
                 .map(ListedSnapshot::name)
                 .toList();
@@ -49,7 +52,9 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
             List<CatalogEntry> others = catalog.newestFirst().stream()
                     .filter(snapshot -> !snapshot.cluster().equals(Optional.of(uuid)))
                     .toList();
-            boolean cannotRun = home.isPresent() && home.equals(last.metadata(SnapshotMetadata.HOME)) && ofUnknownWriter(catalog).isEmpty();
+            boolean cannotRun = home.isPresent()
+                    && home.equals(last.metadata(SnapshotMetadata.HOME))
+                    && ofUnknownWriter(catalog).isEmpty();
             List<String> restored =
                     restores.stream().map(Marks.Restored::snapshot).toList();
             boolean isRestored =

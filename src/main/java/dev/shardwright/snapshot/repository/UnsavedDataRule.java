@@ -1,24 +1,24 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.ArrayList;
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import java.util.stream.Collectors;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
-import java.util.EnumMap;
 import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.selection.Selection;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.shardwright.api.RestoreFrom;
-import dev.shardwright.elasticsearch.selection.Selection;
 import java.util.Set;
-import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.snapshot.SnapshotMetadata;
 import java.util.SortedMap;
-import java.util.stream.Stream;
-import dev.shardwright.kubernetes.Timestamps;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds what a living cluster has, and a recovery from a snapshot would not bring back.
@@ -26,7 +26,8 @@ import java.util.TreeMap;
  * @param patterns the spec.indices with which it was taken; empty if no Snapshot resource tells them
  * @param isCopy whether the repository is read-only
  */
-record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, LivingData living, RestoreFrom from, boolean isCopy) {
+record UnsavedDataRule(
+        CatalogEntry snapshot, Optional<List<String>> patterns, LivingData living, RestoreFrom from, boolean isCopy) {
 
     /** Why something would not come back. Only the first needs a user. */
     enum Cause {
@@ -42,9 +43,12 @@ record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, L
         if (!snapshot.hasGlobalState()) {
             losses.get(isOfNamedSchedule() ? Cause.EXCLUDED : Cause.MISSING).add("global state");
         }
-        living.features().forEach((feature, created) -> ofFeature(feature, created).ifPresent(cause -> losses.get(cause).add("feature " + feature)));
-        Set<String> streams = living.streams().stream().map(DataStreamInfo::name).collect(Collectors.toSet());
-        ofIndices().forEach((name, cause) -> losses.get(cause).add((streams.contains(name) ? "data stream " : "") + ShortText.of(name, 255)));
+        living.features().forEach((feature, created) -> ofFeature(feature, created)
+                .ifPresent(cause -> losses.get(cause).add("feature " + feature)));
+        Set<String> streams =
+                living.streams().stream().map(DataStreamInfo::name).collect(Collectors.toSet());
+        ofIndices().forEach((name, cause) -> losses.get(cause)
+                .add((streams.contains(name) ? "data stream " : "") + ShortText.of(name, 255)));
         return losses;
     }
 
@@ -71,7 +75,8 @@ record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, L
         Set<String> lacking = living.savedBy(List.of());
         snapshot.names().forEach(lacking::remove);
         snapshot.info().indices().forEach(lacking::remove);
-        Set<String> notExcluded = living.savedBy(Stream.concat(Stream.of("*"), patterns.orElse(List.of()).stream()).toList());
+        Set<String> notExcluded = living.savedBy(Stream.concat(Stream.of("*"), patterns.orElse(List.of()).stream())
+                .toList());
         Set<String> arrived = patterns.map(this::selectedBy).orElse(Set.of());
         Map<String, Instant> created = living.created();
         SortedMap<String, Cause> causes = new TreeMap<>();
@@ -79,7 +84,11 @@ record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, L
             if (!notExcluded.contains(name)) {
                 causes.put(name, Cause.EXCLUDED);
             } else {
-                causes.put(name, arrived.contains(name) || isNewer(created.getOrDefault(name, Instant.EPOCH)) ? Cause.NEWER : Cause.MISSING);
+                causes.put(
+                        name,
+                        arrived.contains(name) || isNewer(created.getOrDefault(name, Instant.EPOCH))
+                                ? Cause.NEWER
+                                : Cause.MISSING);
             }
         }
         return causes;
@@ -90,10 +99,15 @@ record UnsavedDataRule(CatalogEntry snapshot, Optional<List<String>> patterns, L
      * that. Releases up to 8fb973cb saved no hidden data.
      */
     private Set<String> selectedBy(List<String> list) {
-        return snapshot.metadata(SnapshotMetadata.HIDDEN).isPresent() ? living.savedBy(list) : Set.copyOf(Selection.of(new Expressions(list), living.indices(), living.streams(), true).names());
+        return snapshot.metadata(SnapshotMetadata.HIDDEN).isPresent()
+                ? living.savedBy(list)
+                : Set.copyOf(Selection.of(new Expressions(list), living.indices(), living.streams(), true)
+                        .names());
     }
 
     private boolean isNewer(Instant created) {
-        return !created.isBefore(snapshot.metadata(SnapshotMetadata.COUNTED).flatMap(Timestamps::parse).orElse(snapshot.start()));
+        return !created.isBefore(snapshot.metadata(SnapshotMetadata.COUNTED)
+                .flatMap(Timestamps::parse)
+                .orElse(snapshot.start()));
     }
 }

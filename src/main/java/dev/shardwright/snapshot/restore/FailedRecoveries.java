@@ -21,7 +21,8 @@ record FailedRecoveries(TargetCluster cluster, Restore restore) {
         String prefix = Restore.recoveryPrefix(restore.getSpec().clusterRef().name());
         RestoreMark.each(new Marks(cluster).all(), prefix).forEach(mark -> {
             // The preflight check waits for a mark that cannot be read.
-            RestoreRecord record = mark.content().known().map(RestoreMark::record).orElse(null);
+            RestoreRecord record =
+                    mark.content().known().map(RestoreMark::record).orElse(null);
             if (record != null) {
                 Map<String, RestoreRecord.RestoredIndex> made = Copies.of(record.made());
                 CopyRemoval.delete(cluster, made.keySet(), index -> made.get(index.name())

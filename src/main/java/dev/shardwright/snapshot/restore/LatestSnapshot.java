@@ -1,17 +1,17 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import dev.shardwright.workflow.FailedException;
-import java.util.List;
-import java.util.Optional;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotChoice;
 import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
-import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.trust.TrustRule;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import dev.shardwright.trust.TrustRule;
+import dev.shardwright.workflow.FailedException;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The snapshot that {@code _latest} stands for.
@@ -28,7 +28,8 @@ record LatestSnapshot(String name, Optional<String> note) {
         return switch (SnapshotChoiceRule.choose(catalog, wanted)) {
             case SnapshotChoice.Taken taken -> {
                 requireTrust(taken.snapshot(), repository);
-                yield new LatestSnapshot(taken.snapshot().name(), taken.notes().stream().reduce((one, other) -> one + ". " + other));
+                yield new LatestSnapshot(
+                        taken.snapshot().name(), taken.notes().stream().reduce((one, other) -> one + ". " + other));
             }
             case SnapshotChoice.Unclear(var why, var candidates) -> {
                 requireTrust(candidates.getFirst(), repository);
@@ -45,14 +46,24 @@ record LatestSnapshot(String name, Optional<String> note) {
 
     /** If no snapshot has what the spec needs, the preflight check says what the newest one lacks. */
     private static CatalogEntry newestAllowed(SnapshotCatalog catalog, WantedSnapshot wanted, WantedPart part) {
-        List<CatalogEntry> complete = catalog.newestFirst().stream().filter(CatalogEntry::isComplete).toList();
-        List<CatalogEntry> ofSchedule = complete.stream().filter(snapshot -> wanted.isOfSchedule(snapshot.name())).toList();
-        return ofSchedule.stream().filter(wanted::isInTime).findFirst().orElseThrow(() -> new FailedException(
-                SnapshotReason.SnapshotMissing,
-                complete.isEmpty()
-                        ? "none of the " + catalog.size() + " snapshots in the repository is complete"
-                                + (catalog.unreadable().isEmpty() ? ": choose one in spec.snapshot, with spec.partial: true" : " and can be read: check the files in the storage")
-                        : "no complete snapshot matches spec.latest." + (ofSchedule.isEmpty() ? "scheduleName" : "before") + part.hint(catalog, WANTED)));
+        List<CatalogEntry> complete =
+                catalog.newestFirst().stream().filter(CatalogEntry::isComplete).toList();
+        List<CatalogEntry> ofSchedule = complete.stream()
+                .filter(snapshot -> wanted.isOfSchedule(snapshot.name()))
+                .toList();
+        return ofSchedule.stream()
+                .filter(wanted::isInTime)
+                .findFirst()
+                .orElseThrow(() -> new FailedException(
+                        SnapshotReason.SnapshotMissing,
+                        complete.isEmpty()
+                                ? "none of the " + catalog.size() + " snapshots in the repository is complete"
+                                        + (catalog.unreadable().isEmpty()
+                                                ? ": choose one in spec.snapshot, with spec.partial: true"
+                                                : " and can be read: check the files in the storage")
+                                : "no complete snapshot matches spec.latest."
+                                        + (ofSchedule.isEmpty() ? "scheduleName" : "before")
+                                        + part.hint(catalog, WANTED)));
     }
 
     /** Older snapshots than one in doubt are in doubt too. */

@@ -1,11 +1,10 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.Mount;
 import java.util.HashMap;

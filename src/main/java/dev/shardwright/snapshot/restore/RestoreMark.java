@@ -13,7 +13,6 @@ import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.BoundedJson;
 import dev.shardwright.snapshot.verification.PackedJson;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +26,13 @@ import java.util.stream.Stream;
  * @param hiddenData true if these included the hidden data; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record RestoreMark(String snapshot, String startedAt, Boolean succeeded, RestoreRecord record, Boolean allIndices, Boolean hiddenData) {
+record RestoreMark(
+        String snapshot,
+        String startedAt,
+        Boolean succeeded,
+        RestoreRecord record,
+        Boolean allIndices,
+        Boolean hiddenData) {
 
     /** A Restore is the same if its name, its snapshot and its indices are. */
     static String name(Restore restore) {
@@ -55,9 +60,14 @@ record RestoreMark(String snapshot, String startedAt, Boolean succeeded, Restore
         boolean succeeded = Conditions.find(status.conditions(), RestoreReport.SUCCEEDED)
                 .filter(result -> result.getStatus().equals("True"))
                 .isPresent();
-        boolean allIndices = spec.rename() == null
-                && Features.selectsAllIndices(spec);
-        return new RestoreMark(status.snapshot(), status.startedAt(), succeeded, null, allIndices ? true : null, allIndices && !spec.indices().isEmpty() ? true : null);
+        boolean allIndices = spec.rename() == null && Features.selectsAllIndices(spec);
+        return new RestoreMark(
+                status.snapshot(),
+                status.startedAt(),
+                succeeded,
+                null,
+                allIndices ? true : null,
+                allIndices && !spec.indices().isEmpty() ? true : null);
     }
 
     /** The next attempt of a recovery needs the record of one that has failed. */

@@ -1,8 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
-import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
@@ -19,11 +16,14 @@ import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.snapshot.repository.DoubtMarks;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.trust.TrustRule;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.NotKnownYetException;
+import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +197,8 @@ record RestorePreparation(
         if (last.isEmpty()) {
             return result;
         }
-        Obstacle hinted = new Obstacle(last.get().reason(), last.get().message() + hint(result.record().place()));
+        Obstacle hinted = new Obstacle(
+                last.get().reason(), last.get().message() + hint(result.record().place()));
         return result.with(
                 result.obstacles().stream()
                         .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)

@@ -181,7 +181,9 @@ final class RestoreSelection {
 
     /** A feature is not complete without its associated indices, but they overwrite nothing unless they are named. */
     private void selectWithFeature(String index) {
-        if (alone.contains(index) && hidden.has(index) && Features.association(index, Features.of(spec)).isPresent()) {
+        if (alone.contains(index)
+                && hidden.has(index)
+                && Features.association(index, Features.of(spec)).isPresent()) {
             excused.put(index, OF_FEATURE); // The restored feature can write to it before it is counted.
         }
         boolean isExcluded = spec.indices().stream()

@@ -1,18 +1,18 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.shardwright.elasticsearch.selection.Expressions;
-import java.time.Instant;
-import java.util.List;
-import dev.shardwright.api.snapshot.RestoreSpec;
-import java.util.Set;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
-import java.util.stream.Stream;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares snapshots with the spec of a Restore. */
 record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
@@ -33,14 +33,16 @@ record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
     @Override
     public boolean isIn(CatalogEntry snapshot) {
         boolean hasState = snapshot.summary().featureStates().containsAll(Features.of(spec))
-                && (!spec.includeGlobalState() || snapshot.summary().globalState().orElse(true));
+                && (!spec.includeGlobalState()
+                        || snapshot.summary().globalState().orElse(true));
         if (!hasState || Features.excludesAllIndices(spec)) {
             return hasState;
         }
         Set<String> names = names(snapshot).collect(Collectors.toSet());
         return hasAllIndices()
                 ? Features.hasOtherIndices(snapshot.info())
-                : plainNames().allMatch(names::contains) && selected(snapshot).findAny().isPresent();
+                : plainNames().allMatch(names::contains)
+                        && selected(snapshot).findAny().isPresent();
     }
 
     @Override
@@ -52,27 +54,42 @@ record WantedPart(RestoreSpec spec) implements WantedSnapshot.Part {
     /** The end of a refusal: the snapshot that fits and is nearest by name, schedule and time. */
     String hint(SnapshotCatalog catalog, String refused) {
         WantedSnapshot wanted = WantedSnapshot.forRestore(spec, this);
-        List<CatalogEntry> others = catalog.newestFirst().stream().filter(snapshot -> snapshot.isComplete() && !snapshot.name().equals(refused)).toList();
+        List<CatalogEntry> others = catalog.newestFirst().stream()
+                .filter(snapshot -> snapshot.isComplete() && !snapshot.name().equals(refused))
+                .toList();
         Instant time = wanted.time()
-                .or(() -> Stream.concat(catalog.newestFirst().stream().filter(snapshot -> snapshot.name().equals(refused)), others.stream()).findFirst().map(CatalogEntry::start))
+                .or(() -> Stream.concat(
+                                catalog.newestFirst().stream()
+                                        .filter(snapshot -> snapshot.name().equals(refused)),
+                                others.stream())
+                        .findFirst()
+                        .map(CatalogEntry::start))
                 .orElse(Instant.EPOCH);
         return others.stream()
-                .sorted(Comparator.comparing((CatalogEntry snapshot) -> !snapshot.name().startsWith(refused))
+                .sorted(Comparator.comparing(
+                                (CatalogEntry snapshot) -> !snapshot.name().startsWith(refused))
                         .thenComparing(snapshot -> !wanted.isOfSchedule(snapshot.name()))
-                        .thenComparing(snapshot -> Duration.between(snapshot.start(), time).abs()))
+                        .thenComparing(snapshot ->
+                                Duration.between(snapshot.start(), time).abs()))
                 .limit(SEARCHED)
                 .filter(this::isIn)
                 .findFirst()
                 .map(nearest -> ". The nearest snapshot that fits is " + nearest.describe())
-                .orElse(others.size() > SEARCHED || !catalog.unreadable().isEmpty()
-                        ? ". None of the " + Math.min(others.size(), SEARCHED) + " nearest snapshots that can be read fits"
-                        : ". No other snapshot in the repository fits");
+                .orElse(
+                        others.size() > SEARCHED || !catalog.unreadable().isEmpty()
+                                ? ". None of the " + Math.min(others.size(), SEARCHED)
+                                        + " nearest snapshots that can be read fits"
+                                : ". No other snapshot in the repository fits");
     }
 
     private Stream<String> selected(CatalogEntry snapshot) {
         HiddenData hidden = HiddenData.in(snapshot.summary().metadata());
         Expressions wanted = new Expressions(spec.indices());
-        return names(snapshot).filter(name -> wanted.selects(name, name.startsWith(".") || (hidden.has(name) && !spec.indices().contains(".*"))));
+        return names(snapshot)
+                .filter(name -> wanted.selects(
+                        name,
+                        name.startsWith(".")
+                                || (hidden.has(name) && !spec.indices().contains(".*"))));
     }
 
     private static Stream<String> names(CatalogEntry snapshot) {

@@ -63,7 +63,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 : new DrillRule(
                         times,
                         view.runForDrill()
-.map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
+                                .map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
     }
 
     private static Optional<String> blocker(ScheduleView view, String name, boolean isOpen) {

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -8,12 +7,12 @@ import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides which snapshots of a lost cluster become runs of a schedule, so that its retention deletes them in time. */
 final class InheritanceRule {
@@ -51,15 +50,14 @@ final class InheritanceRule {
 
     /** The Snapshots for those of the last writer, and of clusters that ran in its place before. Each finds its snapshot. */
     static List<Snapshot> runs(SnapshotSchedule schedule, EarlierSnapshots earlier, List<CatalogEntry> snapshots) {
-        Predicate<CatalogEntry> ofWriter =
-                snapshot -> snapshot.cluster().equals(Optional.of(earlier.writer()));
+        Predicate<CatalogEntry> ofWriter = snapshot -> snapshot.cluster().equals(Optional.of(earlier.writer()));
         Set<String> homes = snapshots.stream()
                 .filter(ofWriter)
                 .flatMap(snapshot -> snapshot.metadata(SnapshotMetadata.HOME).stream())
                 .collect(Collectors.toSet());
         return snapshots.stream()
-                .filter(ofWriter.or(
-                        snapshot -> homes.contains(snapshot.metadata(SnapshotMetadata.HOME).orElse(""))))
+                .filter(ofWriter.or(snapshot ->
+                        homes.contains(snapshot.metadata(SnapshotMetadata.HOME).orElse(""))))
                 .filter(snapshot -> !snapshot.cluster().equals(Optional.of(earlier.foundBy())))
                 .flatMap(snapshot -> run(schedule, snapshot).stream())
                 .filter(run -> !earlier.keeps(

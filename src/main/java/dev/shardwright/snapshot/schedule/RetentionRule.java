@@ -140,7 +140,7 @@ final class RetentionRule {
         return (run.isStored() && !run.repository().equals(view.repositoryName()))
                 || (run.outcome() != Run.Result.FAILED && view.doubt().isPresent())
                 || view.isNotRestored(run)
-|| view.isNeededForRecovery(run)
+                || view.isNeededForRecovery(run)
                 || view.inUse().contains(run.name())
                 || run.nameInRepository().filter(view.inUse()::contains).isPresent();
     }

@@ -1,9 +1,8 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Restore;
@@ -11,6 +10,7 @@ import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.Urgencies;
@@ -100,7 +100,9 @@ record ScheduleView(
 
     /** Whether a recovery would take this run, or offer it. */
     boolean isNeededForRecovery(Run run) {
-        return recoveryPoint().filter(point -> run.nameInRepository().filter(point::keeps).isPresent()).isPresent();
+        return recoveryPoint()
+                .filter(point -> run.nameInRepository().filter(point::keeps).isPresent())
+                .isPresent();
     }
 
     /**
@@ -109,9 +111,17 @@ record ScheduleView(
      */
     Optional<Run> runForDrill() {
         return recoveryPoint()
-                .filter(point -> doubt().isEmpty() && newestGood().flatMap(Run::nameInRepository).filter(name -> name.equals(point.newest())).isPresent())
+                .filter(point -> doubt().isEmpty()
+                        && newestGood()
+                                .flatMap(Run::nameInRepository)
+                                .filter(name -> name.equals(point.newest()))
+                                .isPresent())
                 .map(RecoveryPoint::snapshot)
-                .flatMap(name -> runs.stream().filter(run -> run.isGood() && isNeededForRecovery(run) && run.nameInRepository().equals(Optional.of(name))).findFirst())
+                .flatMap(name -> runs.stream()
+                        .filter(run -> run.isGood()
+                                && isNeededForRecovery(run)
+                                && run.nameInRepository().equals(Optional.of(name)))
+                        .findFirst())
                 .or(this::newestGood);
     }
 

@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -12,10 +10,11 @@ import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatusBuilder;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import dev.shardwright.workflow.WaitingException;
@@ -146,7 +145,9 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
 
     private void inherit(SnapshotRepository repository, EarlierSnapshots earlier) {
         SnapshotSchedule schedule = run.resource();
-        List<CatalogEntry> snapshots = SnapshotCatalogReader.readOnce(cluster(Optional.of(repository)), Registration.name(repository)).newestFirst();
+        List<CatalogEntry> snapshots = SnapshotCatalogReader.readOnce(
+                        cluster(Optional.of(repository)), Registration.name(repository))
+                .newestFirst();
         List<Snapshot> existing = objects.live(schedule).snapshots();
         InheritanceRule.runs(schedule, earlier, snapshots).stream()
                 .filter(old -> ScheduleView.named(old.getMetadata().getName(), existing)

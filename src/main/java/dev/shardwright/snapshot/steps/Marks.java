@@ -65,7 +65,8 @@ public record Marks(TargetCluster cluster) {
      * @param allIndices whether it is known to have selected all indices under their own names
      * @param hiddenData whether these included the hidden data
      */
-    public record Restored(String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices, boolean hiddenData) {}
+    public record Restored(
+            String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices, boolean hiddenData) {}
 
     /**
      * The Restores that have succeeded in this cluster, or in one whose global state it has restored. A Restore whose mark is
@@ -81,7 +82,8 @@ public record Marks(TargetCluster cluster) {
                         summary.snapshot(),
                         Timestamps.parse(summary.startedAt()).orElse(Instant.EPOCH),
                         areAllKnown && OF_RECOVERY.matcher(mark.name()).matches(),
-                        areAllKnown && summary.allIndices(), summary.hiddenData()));
+                        areAllKnown && summary.allIndices(),
+                        summary.hiddenData()));
             }
         }
         return restores;

@@ -1,28 +1,28 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import dev.shardwright.elasticsearch.selection.Expressions;
-import dev.shardwright.fakes.FakeElasticsearch;
-import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.fakes.FakeSnapshot;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Random;
-import dev.shardwright.api.snapshot.RecoveryChoice;
-import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.elasticsearch.selection.Expressions;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** A cluster lives through a random history, and is then lost with all that the operator knew about it. */
 class AnnouncedRecoveryTest {
@@ -77,7 +77,9 @@ class AnnouncedRecoveryTest {
             RecoveryChoice choice = next.choice(fields);
 
             assertThat(choice.snapshot()).as(seed).isEqualTo(announced.snapshot());
-            assertThat(choice.snapshots() == 0).as(seed).isEqualTo(announced.outcome() == RecoveryPoint.Outcome.StartsEmpty);
+            assertThat(choice.snapshots() == 0)
+                    .as(seed)
+                    .isEqualTo(announced.outcome() == RecoveryPoint.Outcome.StartsEmpty);
             if (choice.snapshot() != null) {
                 assertLossWasAnnounced(announced, living.world.cluster.snapshots.get(choice.snapshot()), fields);
             } else if (choice.snapshots() > 0) {
@@ -88,14 +90,20 @@ class AnnouncedRecoveryTest {
 
         /** This judges by the history, and not by the rule. */
         private void assertLossWasAnnounced(RecoveryPoint announced, FakeSnapshot taken, String fields) {
-            assertThat(Stream.of(announced.missing(), announced.excluded(), announced.newer()).filter(Objects::nonNull).flatMap(parts -> parts.names().stream()))
+            assertThat(Stream.of(announced.missing(), announced.excluded(), announced.newer())
+                            .filter(Objects::nonNull)
+                            .flatMap(parts -> parts.names().stream()))
                     .as(seed)
                     .filteredOn(name -> !name.equals("global state"))
-                    .containsExactlyInAnyOrderElementsOf(sizes.keySet().stream().filter(name -> !taken.indices.containsKey(name)).toList());
+                    .containsExactlyInAnyOrderElementsOf(sizes.keySet().stream()
+                            .filter(name -> !taken.indices.containsKey(name))
+                            .toList());
             if (fields.isEmpty()) {
                 assertThat(living.world.cluster.snapshots.values())
                         .as(seed)
-                        .noneMatch(other -> other.outcome != SnapshotInfo.State.FAILED && !other.indices.isEmpty() && other.start.isAfter(taken.start.plus(Duration.ofHours(26))));
+                        .noneMatch(other -> other.outcome != SnapshotInfo.State.FAILED
+                                && !other.indices.isEmpty()
+                                && other.start.isAfter(taken.start.plus(Duration.ofHours(26))));
             }
         }
 
@@ -104,14 +112,20 @@ class AnnouncedRecoveryTest {
             sizes.replaceAll((name, size) -> size + random.nextInt(10));
             List<FakeSnapshot> all = List.copyOf(living.world.cluster.snapshots.values());
             switch (random.nextInt(24)) {
-                case 0, 1, 2 -> sizes.putIfAbsent(any(List.of("orders", "invoices", "logs", "cache-1")), random.nextInt(200));
+                case 0, 1, 2 ->
+                    sizes.putIfAbsent(any(List.of("orders", "invoices", "logs", "cache-1")), random.nextInt(200));
                 case 3 -> sizes.keySet().removeIf(name -> random.nextBoolean());
                 case 4 -> ofSchedule = patterns();
                 case 5 -> manual().globalState = random.nextBoolean();
                 case 6 -> manual().metadata.clear();
                 case 7 -> run("hourly", "orders");
-                case 8 -> run("nightly", ofSchedule).outcome = any(List.of(SnapshotInfo.State.PARTIAL, SnapshotInfo.State.FAILED));
-                case 9 -> all.stream().filter(one -> random.nextInt(4) == 0).forEach(one -> living.world.cluster.snapshots.remove(one.name));
+                case 8 ->
+                    run("nightly", ofSchedule).outcome =
+                            any(List.of(SnapshotInfo.State.PARTIAL, SnapshotInfo.State.FAILED));
+                case 9 ->
+                    all.stream()
+                            .filter(one -> random.nextInt(4) == 0)
+                            .forEach(one -> living.world.cluster.snapshots.remove(one.name));
                 case 10 -> all.stream().filter(one -> random.nextInt(10) == 0).forEach(one -> one.unreadable = true);
                 case 11 -> living.world.restartOperator();
                 case 12 -> living.writer = "cluster" + hour;

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Doubt;
@@ -9,7 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;

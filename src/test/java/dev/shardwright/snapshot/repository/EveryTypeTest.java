@@ -142,7 +142,11 @@ class EveryTypeTest {
         snapshot("second", FakeElasticsearch.UUID);
         world.restartOperator();
         assertThat(after(PERIOD)).isEqualTo("True Verified");
-        assertThat(world.requests).startsWith("repository", "verifyRepository", "repository", "snapshot").as("for the recovery point").filteredOn("listSnapshots"::equals).hasSize(type == Type.EXISTING ? 0 : 1);
+        assertThat(world.requests)
+                .startsWith("repository", "verifyRepository", "repository", "snapshot")
+                .as("for the recovery point")
+                .filteredOn("listSnapshots"::equals)
+                .hasSize(type == Type.EXISTING ? 0 : 1);
         assertThat(world.resource.getStatus().readSnapshot()).isEqualTo("first");
         world.cluster.snapshots.remove("first");
         assertThat(after(PERIOD)).isEqualTo("True Verified");

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.RecoveryPoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.cluster.RecoveryState;
@@ -77,7 +77,8 @@ final class LostCluster {
         assertThat(choice.snapshot()).isNull();
         for (FakeSnapshot candidate : candidates) {
             assertThat(choice.message()).contains(candidate.name, "spec.restoreFrom.snapshot");
-            assertThat(choice(fields + "\nsnapshot: " + candidate.name).snapshot()).isEqualTo(candidate.name);
+            assertThat(choice(fields + "\nsnapshot: " + candidate.name).snapshot())
+                    .isEqualTo(candidate.name);
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,11 +9,12 @@ import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NotRestoredRuleTest {
     private final LostCluster lost = new LostCluster();

@@ -1,23 +1,23 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.snapshot.RecoveryChoice;
-import dev.shardwright.snapshot.verification.CarriedCounts;
-import dev.shardwright.snapshot.verification.Counts;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.shardwright.fakes.FakeSnapshot;
-import dev.shardwright.snapshot.verification.IndexCount;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.shardwright.snapshot.SnapshotMetadata;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.verification.CarriedCounts;
+import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.IndexCount;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The newest snapshot selects the whole cluster, and still lacks what earlier ones have. */
 class PoorNewestSnapshotTest {
@@ -66,7 +66,10 @@ class PoorNewestSnapshotTest {
 
     private static void counted(FakeSnapshot snapshot, int documents) {
         IndexCount count = Serialization.unmarshal("operations: 1\nbefore: " + documents, IndexCount.class);
-        snapshot.metadata.put(SnapshotMetadata.COUNTS, CarriedCounts.text(new Counts("", List.of(), Map.of("orders", count)), Map.of()).orElseThrow());
+        snapshot.metadata.put(
+                SnapshotMetadata.COUNTS,
+                CarriedCounts.text(new Counts("", List.of(), Map.of("orders", count)), Map.of())
+                        .orElseThrow());
     }
 
     @Test
@@ -78,7 +81,11 @@ class PoorNewestSnapshotTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, orders=320, the global state", "true, orders=320, security", "false, orders=320 .security-7=1, the global state"})
+    @CsvSource({
+        "false, orders=320, the global state",
+        "true, orders=320, security",
+        "false, orders=320 .security-7=1, the global state"
+    })
     void manualSnapshotWithoutTheStateIsPassedOver(boolean globalState, String indices, String lacking) {
         FakeSnapshot run = lost.run("nightly", 0, ALL, "orders=320 .security-7=1");
         lost.manual("export", 2, ALL, indices).globalState = globalState;

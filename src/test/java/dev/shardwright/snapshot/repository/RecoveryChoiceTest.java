@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.EXCLUDES;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
@@ -13,6 +12,7 @@ import dev.shardwright.fakes.FakeSnapshot;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryChoiceTest {
@@ -73,7 +73,8 @@ class RecoveryChoiceTest {
 
     @Test
     void scheduleOfSomeIndicesAndAnOldManualSnapshot() {
-        lost.assertAsks("", lost.manual("old", 0, ALL, "orders=120 logs=50"), lost.run("logs", 4000, "logs*", "logs=50"));
+        lost.assertAsks(
+                "", lost.manual("old", 0, ALL, "orders=120 logs=50"), lost.run("logs", 4000, "logs*", "logs=50"));
     }
 
     @Test
@@ -201,7 +202,8 @@ class RecoveryChoiceTest {
     @ValueSource(ints = {1, 48, 300})
     void snapshotThatIlmMountsIsNoCandidate(int hour) {
         FakeSnapshot run = lost.run("weekly", 0, ALL, "orders=100 logs-1=50");
-        FakeSnapshot mounted = lost.manual("2025.01.03-shrink-logs-1-policy-k3tq_x9rsmyb7", hour, ALL, "shrink-logs-1=50");
+        FakeSnapshot mounted =
+                lost.manual("2025.01.03-shrink-logs-1-policy-k3tq_x9rsmyb7", hour, ALL, "shrink-logs-1=50");
         mounted.metadata.clear();
         mounted.globalState = false;
         lost.assertTakes(run);
@@ -252,11 +254,17 @@ class RecoveryChoiceTest {
     @ParameterizedTest
     @CsvSource({"*, *", "*, * -cache-*", "logs-*, logs-*", "logs-*, *"})
     void namedScheduleWasRenamedAndAllItsIndicesHaveExpired(String before, String after) {
-        lost.assertAsks("schedule: nightly", lost.run("nightly", 0, before, "logs-1=50"), lost.run("daily", 2000, after, "logs-83=50"));
+        lost.assertAsks(
+                "schedule: nightly",
+                lost.run("nightly", 0, before, "logs-1=50"),
+                lost.run("daily", 2000, after, "logs-83=50"));
     }
 
     @Test
     void monitoringDataDoesNotHideAGain() {
-        lost.assertAsks("", lost.run("nightly", 0, ALL, "orders=10 .monitoring-es-8=5000"), lost.manual("import", 5, "orders", "orders=100"));
+        lost.assertAsks(
+                "",
+                lost.run("nightly", 0, ALL, "orders=10 .monitoring-es-8=5000"),
+                lost.manual("import", 5, "orders", "orders=100"));
     }
 }

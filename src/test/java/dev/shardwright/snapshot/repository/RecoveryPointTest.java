@@ -1,27 +1,27 @@
 package dev.shardwright.snapshot.repository;
 
-import java.util.stream.Collectors;
-import dev.shardwright.snapshot.SnapshotMetadata;
-import org.junit.jupiter.api.BeforeEach;
-import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
-import java.time.Duration;
-import dev.shardwright.fakes.FakeElasticsearch;
-import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.fakes.FakeSnapshot;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.cluster.RecoveryState;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import org.junit.jupiter.api.Test;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class RecoveryPointTest {
     private final LostCluster bucket = new LostCluster();
@@ -33,7 +33,11 @@ class RecoveryPointTest {
     }
 
     private FakeIndex index(String name, int hour) {
-        return world.cluster.add(new FakeIndex(name, name, 1, Map.of("index.creation_date", "" + LostCluster.at(hour).toEpochMilli())));
+        return world.cluster.add(new FakeIndex(
+                name,
+                name,
+                1,
+                Map.of("index.creation_date", "" + LostCluster.at(hour).toEpochMilli())));
     }
 
     private FakeSnapshot run(int hour, String patterns, String indices) {
@@ -84,7 +88,8 @@ class RecoveryPointTest {
         index(".security-7", 0).system = true;
         index(".tasks", 0).system = true;
         index(".lists-default-000001", 0);
-        assertThat(bucket.point("").missing().names()).containsExactly("global state", "feature security", ".lists-default-000001");
+        assertThat(bucket.point("").missing().names())
+                .containsExactly("global state", "feature security", ".lists-default-000001");
         assertThat(bucket.point("includeSecurity: false").excluded().names()).containsExactly("feature security");
     }
 
@@ -165,7 +170,9 @@ class RecoveryPointTest {
 
     @Test
     void largeRepositoryIsReadInTurns() {
-        List<FakeSnapshot> runs = IntStream.range(0, 200).mapToObj(hour -> run(hour, ALL, "orders=5")).toList();
+        List<FakeSnapshot> runs = IntStream.range(0, 200)
+                .mapToObj(hour -> run(hour, ALL, "orders=5"))
+                .toList();
         bucket.point("");
         assertThat(world.requests).filteredOn("snapshot"::equals).hasSizeLessThan(12);
         runs.get(3).unreadable = true;
@@ -179,7 +186,9 @@ class RecoveryPointTest {
         FakeSnapshot full = run(0, ALL, "orders=500");
         run(24, ALL, "");
         bucket.point("");
-        assertThat(world.written).filteredOn(status -> status.verifiedAt() != null).isNotEmpty()
+        assertThat(world.written)
+                .filteredOn(status -> status.verifiedAt() != null)
+                .isNotEmpty()
                 .allSatisfy(status -> assertThat(status.recoveryPoint().kept()).containsAnyOf("*", full.name));
         assertThat(bucket.point("schedule: typo").kept()).contains(full.name).doesNotContain("*");
     }
@@ -195,7 +204,10 @@ class RecoveryPointTest {
 
     @Test
     void snapshotWithTooManyIndicesForOneRestore() {
-        run(10, ALL, IntStream.rangeClosed(0, 10_000).mapToObj(i -> "i" + i + "=1").collect(Collectors.joining(" ")));
+        run(
+                10,
+                ALL,
+                IntStream.rangeClosed(0, 10_000).mapToObj(i -> "i" + i + "=1").collect(Collectors.joining(" ")));
         assertThat(bucket.point("").outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
     }
 }

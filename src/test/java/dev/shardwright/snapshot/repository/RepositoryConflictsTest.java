@@ -1,16 +1,15 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.fakes.FakeCatalog;
-import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import static dev.shardwright.snapshot.repository.Repositories.bucket;
 import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeCatalog;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +121,8 @@ class RepositoryConflictsTest {
     }
 
     private static SnapshotCatalog taken(Map<String, String> metadata) {
-        return FakeCatalog.of(List.of(new FakeSnapshot("s", metadata, Repositories.NOON, Repositories.NOON).info(Repositories.NOON)));
+        return FakeCatalog.of(
+                List.of(new FakeSnapshot("s", metadata, Repositories.NOON, Repositories.NOON).info(Repositories.NOON)));
     }
 
     @Test

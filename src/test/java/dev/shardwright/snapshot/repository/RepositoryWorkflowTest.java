@@ -71,7 +71,8 @@ class RepositoryWorkflowTest {
     void repositoryIsRegisteredThenVerified() {
         ready();
         assertThat(world.written.stream().map(s -> s.conditions().getFirst().getReason()))
-                .containsExactly("ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified", "Verified");
+                .containsExactly(
+                        "ReadingRegistration", "CheckingLocation", "Registering", "Verifying", "Verified", "Verified");
         assertThat(world.written.getLast().recoveryPoint()).isNotNull();
         assertThat(world.changes())
                 .as("first read-only, to find out who has written there")

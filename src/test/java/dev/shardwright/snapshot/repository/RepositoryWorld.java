@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;

@@ -1,18 +1,17 @@
 package dev.shardwright.snapshot.repository;
 
-import java.time.Duration;
-import dev.shardwright.fakes.FakeSnapshot;
-import java.util.List;
-import java.util.Optional;
-import dev.shardwright.api.snapshot.RecoveryChoice;
-import dev.shardwright.cluster.RecoveryState;
-import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import org.junit.jupiter.api.Test;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
-import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class UnreadableSnapshotsTest {
     private final LostCluster lost = new LostCluster();
@@ -35,7 +34,8 @@ class UnreadableSnapshotsTest {
 
         SnapshotRepositoryStatus status = afterTheRecovery();
         assertThat(lost.world.ready().getReason()).isEqualTo("Verified");
-        assertThat(status.earlier().keeps("nightly", SnapshotMetadata.resourceName(second.name))).isTrue();
+        assertThat(status.earlier().keeps("nightly", SnapshotMetadata.resourceName(second.name)))
+                .isTrue();
     }
 
     @Test
@@ -62,7 +62,9 @@ class UnreadableSnapshotsTest {
     @Test
     void oneThatIsDeletedDuringTheReadIsNotReported() {
         lost.world.operator.before("snapshotSummaries", () -> lost.world.cluster.snapshots.remove(first.name));
-        assertThat(lost.choice("")).returns(third.name, RecoveryChoice::snapshot).returns(null, RecoveryChoice::message);
+        assertThat(lost.choice(""))
+                .returns(third.name, RecoveryChoice::snapshot)
+                .returns(null, RecoveryChoice::message);
     }
 
     @Test

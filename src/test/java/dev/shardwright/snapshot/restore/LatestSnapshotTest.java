@@ -1,12 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.stream.Stream;
-import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeCatalog;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -17,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LatestSnapshotTest {
-    private static final Map<String, String> EXCLUDING = Map.of(SnapshotMetadata.SELECTION, "some", SnapshotMetadata.EXCLUDES, "true");
+    private static final Map<String, String> EXCLUDING =
+            Map.of(SnapshotMetadata.SELECTION, "some", SnapshotMetadata.EXCLUDES, "true");
 
     private final List<SnapshotInfo> snapshots = new ArrayList<>();
 
@@ -40,7 +41,8 @@ class LatestSnapshotTest {
     }
 
     private LatestSnapshot chosen(String spec) {
-        return LatestSnapshot.of(FakeCatalog.of(snapshots),
+        return LatestSnapshot.of(
+                FakeCatalog.of(snapshots),
                 Serialization.unmarshal("snapshot: _latest\n" + spec, RestoreSpec.class),
                 RestoreResources.repository("True"));
     }
@@ -103,7 +105,8 @@ class LatestSnapshotTest {
 
     private String run(String schedule, int day, Map<String, String> metadata, String... indices) {
         Instant start = Instant.parse("2026-11-%02dT02:00:00Z".formatted(day));
-        FakeSnapshot run = new FakeSnapshot("%s-202611%02d-020000-0a1b2c3d".formatted(schedule, day), metadata, start, start);
+        FakeSnapshot run =
+                new FakeSnapshot("%s-202611%02d-020000-0a1b2c3d".formatted(schedule, day), metadata, start, start);
         run.globalState = true;
         Stream.of(indices).forEach(index -> run.indices.put(index, new FakeIndex(index, index, 1, Map.of())));
         snapshots.add(run.info(Instant.MAX));
@@ -129,7 +132,12 @@ class LatestSnapshotTest {
 
     @Test
     void hiddenIndexThatWouldNotBeRestoredDoesNotCount() {
-        run("nightly", 1, Map.of(SnapshotMetadata.SELECTION, "*", SnapshotMetadata.HIDDEN, "orders-a*"), "orders-1", "orders-audit");
+        run(
+                "nightly",
+                1,
+                Map.of(SnapshotMetadata.SELECTION, "*", SnapshotMetadata.HIDDEN, "orders-a*"),
+                "orders-1",
+                "orders-audit");
         String hourly = run("hourly", 2, Map.of(SnapshotMetadata.SELECTION, "orders"), "orders-1");
         assertThat(chosen("indices: [orders-*]").name()).isEqualTo(hourly);
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.kubernetes.status.Conditions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;

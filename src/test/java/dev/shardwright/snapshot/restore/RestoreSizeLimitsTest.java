@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.RestoreSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.fakes.FakeCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
@@ -8,6 +7,7 @@ import dev.shardwright.api.snapshot.RunRange;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeCatalog;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -98,12 +98,15 @@ class InheritanceRuleTest {
                                 Instant.EPOCH)
                         .info(Instant.MAX))
                 .toList();
-        assertThat(InheritanceRule.runs(scene.schedule, earlier(true, true), FakeCatalog.of(all).newestFirst()))
+        assertThat(InheritanceRule.runs(
+                        scene.schedule, earlier(true, true), FakeCatalog.of(all).newestFirst()))
                 .allMatch(Origin::isCopy)
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactlyInAnyOrder("nightly-20261101-020000", "nightly-20261103-020000");
         assertThat(InheritanceRule.runs(
-                        scene.schedule, keeping("nightly-20261102-020000", "nightly-20261103-020000"), FakeCatalog.of(all).newestFirst()))
+                        scene.schedule,
+                        keeping("nightly-20261102-020000", "nightly-20261103-020000"),
+                        FakeCatalog.of(all).newestFirst()))
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactly("nightly-20261101-020000");
     }

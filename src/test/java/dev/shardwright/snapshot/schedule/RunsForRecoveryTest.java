@@ -1,14 +1,12 @@
 package dev.shardwright.snapshot.schedule;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.shardwright.api.snapshot.SnapshotStatus;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.RecoveryPointBuilder;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Retention and drills follow the recovery point of the repository. */
 class RunsForRecoveryTest {
@@ -19,21 +17,32 @@ class RunsForRecoveryTest {
 
     private Snapshot good(String time) {
         Snapshot run = scene.good(time);
-        run.setStatus(run.getStatus().toBuilder().snapshot(run.getMetadata().getName() + "-0123abcd").build());
+        run.setStatus(run.getStatus().toBuilder()
+                .snapshot(run.getMetadata().getName() + "-0123abcd")
+                .build());
         return run;
     }
 
     private void announce(Snapshot taken, Snapshot newest) {
         SnapshotRepository repository = scene.repositories.getFirst();
         repository.setStatus(repository.getStatus().toBuilder()
-                .recoveryPoint(RecoveryPointBuilder.builder().snapshot(taken.getStatus().snapshot()).kept(List.of(taken.getStatus().snapshot())).newest(newest.getStatus().snapshot()).build())
+                .recoveryPoint(RecoveryPointBuilder.builder()
+                        .snapshot(taken.getStatus().snapshot())
+                        .kept(List.of(taken.getStatus().snapshot()))
+                        .newest(newest.getStatus().snapshot())
+                        .build())
                 .build());
     }
 
     @Test
     void retentionKeepsWhatARecoveryNeeds() {
         announce(first, third);
-        assertThat(RetentionRule.of(scene.view(), ParsedSchedule.of(scene.schedule.getSpec()), Scene.at("2026-11-11T12:00:00Z")).orElseThrow().all())
+        assertThat(RetentionRule.of(
+                                scene.view(),
+                                ParsedSchedule.of(scene.schedule.getSpec()),
+                                Scene.at("2026-11-11T12:00:00Z"))
+                        .orElseThrow()
+                        .all())
                 .extracting(Change::object)
                 .containsExactly(second);
     }

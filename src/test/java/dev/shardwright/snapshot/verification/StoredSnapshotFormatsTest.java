@@ -1,14 +1,14 @@
 package dev.shardwright.snapshot.verification;
 
-import dev.shardwright.snapshot.catalog.CatalogEntry;
-import dev.shardwright.fakes.FakeCatalog;
 import static dev.shardwright.snapshot.StoredSamples.assertWritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.fakes.FakeCatalog;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.StoredSamples;
+import dev.shardwright.snapshot.catalog.CatalogEntry;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -86,14 +86,12 @@ class StoredSnapshotFormatsTest {
         assertWritten("metadata.selection.some", SnapshotMetadata.selection(List.of("orders")));
         assertThat(entry("selection", "metadata.selection.default").isOfCluster())
                 .isTrue();
-        assertThat(entry("selection", "metadata.selection.some").isOfCluster())
-                .isFalse();
+        assertThat(entry("selection", "metadata.selection.some").isOfCluster()).isFalse();
     }
 
     @Test
     void exclusions() {
-        assertThat(entry("excludes", "metadata.excludes").hasOnlyExclusions())
-                .isTrue();
+        assertThat(entry("excludes", "metadata.excludes").hasOnlyExclusions()).isTrue();
     }
 
     @Test
@@ -103,7 +101,8 @@ class StoredSnapshotFormatsTest {
 
     @Test
     void scheduleInTheName() {
-        assertThat(SnapshotMetadata.schedule(snapshot(List.of(), "home", "metadata.home").name()))
+        assertThat(SnapshotMetadata.schedule(
+                        snapshot(List.of(), "home", "metadata.home").name()))
                 .contains("nightly");
     }
 
@@ -181,6 +180,8 @@ class StoredSnapshotFormatsTest {
     }
 
     private CatalogEntry entry(String key, String sample) {
-        return FakeCatalog.of(List.of(snapshot(List.of(), key, sample))).newestFirst().getFirst();
+        return FakeCatalog.of(List.of(snapshot(List.of(), key, sample)))
+                .newestFirst()
+                .getFirst();
     }
 }
