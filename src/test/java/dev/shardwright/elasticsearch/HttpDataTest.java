@@ -65,7 +65,7 @@ class HttpDataTest extends OneDataServerTest {
         assertThat(acceptedValue(api.snapshotUuids("r"))).containsExactly("a");
         assertThat(server.sent()).singleElement().asString().contains("verbose=false");
         server.answers(200, "{}");
-        assertThat(acceptedValue(api.snapshotUuids("r"))).isEmpty();
+        assertThat(acceptedValue(api.snapshotUuidsSince("r", START))).isEmpty();
     }
 
     @Test

@@ -65,6 +65,11 @@ final class SnapshotCalls {
                         "GET /_snapshot/r/nightly-1?master_timeout=3s ",
                         SnapshotAnswers.PARTIAL_8_19),
                 slow(
+                        "snapshots",
+                        api -> api.listSnapshots("r"),
+                        "GET /_snapshot/r/_all?master_timeout=3s&verbose=false&index_names=false ",
+                        SnapshotAnswers.PARTIAL_8_19),
+                slow(
                         "progress",
                         api -> api.progress("r", "nightly-1"),
                         "GET /_snapshot/r/nightly-1/_status?master_timeout=3s&filter_path=snapshots.snapshot,"

@@ -57,9 +57,7 @@ class AnnouncedLossTest {
         assertThat(shop.awaitServing()).contains(full, "cannot be read: oldest");
         shop.assertHas(500);
 
-        shop.cluster()
-                .elastic()
-                .send("POST", "/orders/_delete_by_query?refresh=true", "{\"query\": {\"match_all\": {}}}");
+        shop.cluster().elastic().send("DELETE", "/orders", "");
         String wiped = shop.take("wiped").getStatus().snapshot();
         announced = awaitPoint(shop, point -> point.outcome() == RecoveryPoint.Outcome.Stops);
         assertThat(announced.kept()).containsExactly(wiped, full);

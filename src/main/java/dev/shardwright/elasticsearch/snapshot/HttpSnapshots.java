@@ -147,8 +147,13 @@ public interface HttpSnapshots extends SnapshotApi {
     /** Without index_names, the master collects the names that it then filters out. Servers before 8.3 refuse it. */
     @Override
     default Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
+        Request<List<ListedSnapshot>> request = Request.get(
+                path(repository) + "/_all?master_timeout=3s&verbose=false&index_names=false",
+                SnapshotJson.Listed.class,
+                SnapshotJson.Listed::list);
         return unlessUnsupported(
-                list(repository, "verbose=false&index_names=false"), () -> list(repository, "verbose=false"));
+                client().askRefusable(Kind.TABLE, request, repository),
+                () -> filteredList(repository, "verbose=false"));
     }
 
     private static <T> Reply<Outcome<T>> unlessUnsupported(
@@ -166,19 +171,20 @@ public interface HttpSnapshots extends SnapshotApi {
     @Override
     default Reply<Outcome<Set<String>>> snapshotUuidsSince(String repository, Instant start) {
         return Outcome.map(
-                list(repository, "sort=start_time&from_sort_value=" + start.toEpochMilli()), HttpSnapshots::uuids);
+                filteredList(repository, "sort=start_time&from_sort_value=" + start.toEpochMilli()),
+                HttpSnapshots::uuids);
     }
 
     private static Set<String> uuids(List<ListedSnapshot> snapshots) {
         return snapshots.stream().map(ListedSnapshot::uuid).collect(Collectors.toUnmodifiableSet());
     }
 
-    private Reply<Outcome<List<ListedSnapshot>>> list(String repository, String query) {
+    private Reply<Outcome<List<ListedSnapshot>>> filteredList(String repository, String query) {
         String path = path(repository) + "/_all?master_timeout=3s&" + query
                 + "&filter_path=failures,snapshots.snapshot,snapshots.uuid,snapshots.state";
         return client().askRefusable(
                         Kind.TABLE,
-                        Request.get(path, SnapshotJson.Listed.class, SnapshotJson.Listed::list),
+                        Request.get(path, SnapshotJson.Filtered.class, SnapshotJson.Filtered::list),
                         repository);
     }
 

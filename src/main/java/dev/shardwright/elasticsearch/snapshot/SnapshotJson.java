@@ -65,26 +65,32 @@ final class SnapshotJson {
         }
     }
 
-    /** With filter_path, an empty list is left out. */
-    record Listed(Optional<List<Entry>> snapshots, Optional<JsonNode> failures) {
-        record Entry(String snapshot, String uuid, Optional<SnapshotInfo.State> state) {}
-
+    record Listed(List<ListEntry> snapshots, Optional<JsonNode> failures) {
         List<ListedSnapshot> list() {
             require(failures.isEmpty(), NOT_IN_FULL);
-            return snapshots.orElse(List.of()).stream()
+            return snapshots.stream()
                     .map(entry -> new ListedSnapshot(entry.snapshot, entry.uuid, entry.state))
                     .toList();
         }
     }
 
+    record ListEntry(String snapshot, String uuid, Optional<SnapshotInfo.State> state) {}
+
+    /** With filter_path, an empty list is left out. */
+    record Filtered(Optional<List<ListEntry>> snapshots, Optional<JsonNode> failures) {
+        List<ListedSnapshot> list() {
+            return new Listed(snapshots.orElse(List.of()), failures).list();
+        }
+    }
+
     record Summaries(Optional<List<Entry>> snapshots) {
-        record Feature(String featureName) {}
+        record Named(String featureName) {}
 
         record Entry(
                 String snapshot,
                 String uuid,
                 SnapshotInfo.State state,
-                Optional<List<Feature>> featureStates,
+                Optional<List<Named>> featureStates,
                 Optional<Boolean> includeGlobalState,
                 Optional<Long> startTimeInMillis,
                 Optional<Long> endTimeInMillis,
@@ -97,7 +103,7 @@ final class SnapshotJson {
                             entry.uuid,
                             entry.state,
                             entry.featureStates.orElse(List.of()).stream()
-                                    .map(Feature::featureName)
+                                    .map(Named::featureName)
                                     .toList(),
                             entry.includeGlobalState,
                             IndexJson.instant(entry.startTimeInMillis),

@@ -67,7 +67,7 @@ record RestoreMark(
                 succeeded,
                 null,
                 allIndices ? true : null,
-                allIndices && !spec.indices().isEmpty() ? true : null);
+                (allIndices && !spec.indices().isEmpty()) ? true : null);
     }
 
     /** The next attempt of a recovery needs the record of one that has failed. */
