@@ -66,7 +66,7 @@ record ChoiceText(SnapshotCatalog catalog, WantedSnapshot wanted, ClusterBackupR
                         + listed(newer.reversed().stream()
                                 .map(ListedSnapshot::name)
                                 .toList())
-                        + ". Put their files back, or do without them. " + choose(),
+                        + ". Put their files back, or choose another one. " + choose(),
                 List.of(chosen));
     }
 

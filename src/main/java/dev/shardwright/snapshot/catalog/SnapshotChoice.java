@@ -16,7 +16,7 @@ public sealed interface SnapshotChoice {
      * Only a user can choose.
      *
      * @param why with the way out
-     * @param candidates the best one first
+     * @param candidates the best one, and its rival unless that cannot be read
      */
     record Unclear(String why, List<CatalogEntry> candidates) implements SnapshotChoice {}
 

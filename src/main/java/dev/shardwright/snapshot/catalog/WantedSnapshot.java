@@ -60,6 +60,11 @@ public record WantedSnapshot(
                 Optional.of(part));
     }
 
+    /** The same without a fixed name or time. */
+    public WantedSnapshot newest() {
+        return new WantedSnapshot(schedule, Optional.empty(), since, Optional.empty(), isCopy, part);
+    }
+
     public Optional<Instant> time() {
         return before.flatMap(Timestamps::parse);
     }

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  */
 record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> declared, String clusterUuid) {
     private static final String PAGE = "docs/disaster-recovery.md#what-a-loss-would-cost";
+    private static final String CORRECT_SCHEDULE = "See status.recoveryPoint.message, and correct the schedule, or spec.restoreFrom.schedule and since";
 
     String request() {
         return RecoveryState.request(clusterUuid, from());
@@ -50,33 +51,47 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         if (catalog.size() == 0) {
             return finish(withoutSnapshot(point, living));
         }
-        return finish(
-                switch (SnapshotChoiceRule.choose(catalog, WantedSnapshot.forRecovery(from(), isCopy()))) {
-                    case SnapshotChoice.NoneFits(var why) -> stops(point, why).kept(keptBefore());
-                    case SnapshotChoice.Unclear(var why, var candidates) ->
-                        stops(point, why)
-                                // With one candidate, the rule has stopped before it compared any.
-                                .kept(Stream.concat(
-                                                candidates.stream().map(CatalogEntry::name),
-                                                candidates.size() == 1 ? keptBefore().stream() : Stream.empty())
-                                        .distinct()
-                                        .toList());
-                    case SnapshotChoice.Taken taken
-                    when isTooLarge(taken.snapshot().info()) ->
-                        stops(
-                                point,
-                                "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and "
-                                        + taken.snapshot().describe() + " has more");
-                    case SnapshotChoice.Taken taken ->
-                        restores(
-                                point,
-                                new UnsavedDataRule(
-                                        taken.snapshot(),
-                                        patterns(taken.snapshot(), resources),
-                                        living,
-                                        from(),
-                                        isCopy()));
-                });
+        WantedSnapshot wanted = WantedSnapshot.forRecovery(from(), isCopy());
+        SnapshotChoice choice = SnapshotChoiceRule.choose(catalog, wanted);
+        // A fixed name or time must not release the last snapshot from before a mistaken deletion.
+        SnapshotChoice free = wanted.equals(wanted.newest()) ? choice : SnapshotChoiceRule.choose(catalog, wanted.newest());
+        point.kept(Stream.of(choice, free).flatMap(this::needed).distinct().toList());
+        return finish(switch (choice) {
+            case SnapshotChoice.NoneFits(var why) -> stops(point, why, CORRECT_SCHEDULE);
+            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why, advice(candidates, point.unreadable()));
+            case SnapshotChoice.Taken taken when isTooLarge(taken.snapshot().info()) -> stops(
+                    point, "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and " + taken.snapshot().describe() + " has more", CORRECT_SCHEDULE);
+            case SnapshotChoice.Taken taken -> restores(point, new UnsavedDataRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
+        });
+    }
+
+    /** If the rule has stopped before it compared any snapshots, those of its last result stay. */
+    private Stream<String> needed(SnapshotChoice choice) {
+        return switch (choice) {
+            case SnapshotChoice.Taken taken -> Stream.of(taken.snapshot().name());
+            case SnapshotChoice.Unclear unclear -> Stream.concat(
+                    unclear.candidates().stream().map(CatalogEntry::name),
+                    unclear.candidates().size() == 1 ? keptBefore().stream() : Stream.empty());
+            case SnapshotChoice.NoneFits none -> keptBefore().stream();
+        };
+    }
+
+    /** Before a loss, the way out is a better backup, and not a choice. */
+    private String advice(List<CatalogEntry> candidates, RecoveryPoint.Parts unreadable) {
+        if (candidates.size() == 1) {
+            return "Take a Snapshot, and " + repair(unreadable);
+        }
+        CatalogEntry best = candidates.getFirst();
+        CatalogEntry other = candidates.getLast();
+        return other.start().isBefore(best.start())
+                ? "Its snapshot has much less data than an older one. If data is gone by mistake, restore it from "
+                        + ShortText.of(other.name(), 255) + ", and take a Snapshot. If it is no longer wanted, set spec.restoreFrom.since to " + Timestamps.text(best.start())
+                : CORRECT_SCHEDULE;
+    }
+
+    private String repair(RecoveryPoint.Parts unreadable) {
+        return "find out why these snapshots cannot be read: " + listed(unreadable.names())
+                + ". Put their files back, or send DELETE /_snapshot/" + Registration.name(repository) + "/<name> for each";
     }
 
     private static boolean isTooLarge(SnapshotInfo snapshot) {
@@ -123,11 +138,10 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                                 : null);
     }
 
-    private static RecoveryPointBuilder stops(RecoveryPointBuilder point, String why) {
+    private static RecoveryPointBuilder stops(RecoveryPointBuilder point, String why, String advice) {
         return point.outcome(RecoveryPoint.Outcome.Stops)
-                .message("a recovery would stop, and say: " + why)
-                .action("check the backups: a recovery would stop and wait for you. See status.recoveryPoint, and "
-                        + PAGE);
+                .message("a recovery would stop. After a loss, it would say: " + why)
+                .action("a recovery would stop and wait for you. " + advice + ". See " + PAGE);
     }
 
     private RecoveryPointBuilder restores(RecoveryPointBuilder point, UnsavedDataRule rule) {
@@ -137,7 +151,7 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         return point.outcome(RecoveryPoint.Outcome.Restores)
                 .snapshot(chosen.name())
                 .startedAt(Timestamps.text(chosen.start()))
-                .kept(List.of(chosen.name()))
+                
                 .missing(RecoveryPoint.Parts.of(missing))
                 .excluded(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.EXCLUDED)))
                 .newer(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.NEWER)))
@@ -165,9 +179,7 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
             return Optional.of("a recovery would not bring back " + listed(missing)
                     + ". Let the next snapshot save that, or exclude it: " + PAGE);
         }
-        return unreadable.map(
-                lost -> "find out why these snapshots cannot be read, then put their files back or delete them: "
-                        + listed(lost.names()));
+        return unreadable.map(this::repair);
     }
 
     /** The Snapshot of a lost cluster can be gone, but each one with the same selection has the same patterns. */

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.shardwright.snapshot.repository.LostCluster.ALL;
 import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -209,5 +211,32 @@ class RecoveryPointTest {
                 ALL,
                 IntStream.rangeClosed(0, 10_000).mapToObj(i -> "i" + i + "=1").collect(Collectors.joining(" ")));
         assertThat(bucket.point("").outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
+    }
+
+    @Test
+    void choosingBeforeALossReleasesNoSnapshot() {
+        FakeSnapshot full = run(0, ALL, "orders=500");
+        FakeSnapshot empty = run(24, ALL, "");
+        assertThat(bucket.point("snapshot: " + empty.name).kept()).contains(full.name);
+        assertThat(bucket.point("before: '" + empty.end + "'").kept()).contains(full.name);
+        assertThat(bucket.point("").action()).contains("restore it from " + full.name, "since to " + empty.start);
+        assertThat(bucket.point("since: '" + empty.start + "'").kept()).containsExactly(empty.name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void adviceSaysHowToDeleteAnUnreadableSnapshot(int hour) {
+        run(10, ALL, "orders=5");
+        bucket.point("");
+        FakeSnapshot damaged = run(hour, ALL, "orders=5");
+        damaged.unreadable = true;
+        assertThat(bucket.point("").action()).contains(damaged.name, "DELETE /_snapshot/backups/");
+    }
+
+    @Test
+    void shardsThatAPartialSnapshotLacksAreMissing() {
+        FakeSnapshot partial = run(0, ALL, "orders=5");
+        partial.indices.get("orders").lacking = true;
+        assertThat(bucket.point("snapshot: " + partial.name).missing().names()).containsExactly("shards of orders");
     }
 }
