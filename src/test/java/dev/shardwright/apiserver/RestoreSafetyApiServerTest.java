@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.Ownership;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -175,7 +176,9 @@ class RestoreSafetyApiServerTest extends BackupTest {
         restore("");
         becomes(Restore.class, "back", "Succeeded", "True Verified");
         assertThat(search.lastRestore.get())
-                .contains("\"ignore_index_settings\":[\"index.lifecycle.name\"]", "\"partial\":false");
+                .contains(
+                        "\"ignore_index_settings\":[\"index.lifecycle.name\",\"" + NewRestore.COPY_OF + "\"]",
+                        "\"partial\":false");
         make("Restore", "kept", """
                 snapshotRef: {name: first}
                 rename: {pattern: (.+), replacement: kept-$1}

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  */
 record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> declared, String clusterUuid) {
     private static final String PAGE = "docs/disaster-recovery.md#what-a-loss-would-cost";
-    private static final String CORRECT_SCHEDULE = "See status.recoveryPoint.message, and correct the schedule, or spec.restoreFrom.schedule and since";
+    private static final String CORRECT_SCHEDULE =
+            "See status.recoveryPoint.message, and correct the schedule, or spec.restoreFrom.schedule and since";
 
     String request() {
         return RecoveryState.request(clusterUuid, from());
@@ -54,24 +55,41 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         WantedSnapshot wanted = WantedSnapshot.forRecovery(from(), isCopy());
         SnapshotChoice choice = SnapshotChoiceRule.choose(catalog, wanted);
         // A fixed name or time must not release the last snapshot from before a mistaken deletion.
-        SnapshotChoice free = wanted.equals(wanted.newest()) ? choice : SnapshotChoiceRule.choose(catalog, wanted.newest());
+        SnapshotChoice free =
+                wanted.equals(wanted.newest()) ? choice : SnapshotChoiceRule.choose(catalog, wanted.newest());
         point.kept(Stream.of(choice, free).flatMap(this::needed).distinct().toList());
-        return finish(switch (choice) {
-            case SnapshotChoice.NoneFits(var why) -> stops(point, why, CORRECT_SCHEDULE);
-            case SnapshotChoice.Unclear(var why, var candidates) -> stops(point, why, advice(candidates, point.unreadable()));
-            case SnapshotChoice.Taken taken when isTooLarge(taken.snapshot().info()) -> stops(
-                    point, "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and " + taken.snapshot().describe() + " has more", CORRECT_SCHEDULE);
-            case SnapshotChoice.Taken taken -> restores(point, new UnsavedDataRule(taken.snapshot(), patterns(taken.snapshot(), resources), living, from(), isCopy()));
-        });
+        return finish(
+                switch (choice) {
+                    case SnapshotChoice.NoneFits(var why) -> stops(point, why, CORRECT_SCHEDULE);
+                    case SnapshotChoice.Unclear(var why, var candidates) ->
+                        stops(point, why, advice(candidates, point.unreadable()));
+                    case SnapshotChoice.Taken taken
+                    when isTooLarge(taken.snapshot().info()) ->
+                        stops(
+                                point,
+                                "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and "
+                                        + taken.snapshot().describe() + " has more",
+                                CORRECT_SCHEDULE);
+                    case SnapshotChoice.Taken taken ->
+                        restores(
+                                point,
+                                new UnsavedDataRule(
+                                        taken.snapshot(),
+                                        patterns(taken.snapshot(), resources),
+                                        living,
+                                        from(),
+                                        isCopy()));
+                });
     }
 
     /** If the rule has stopped before it compared any snapshots, those of its last result stay. */
     private Stream<String> needed(SnapshotChoice choice) {
         return switch (choice) {
             case SnapshotChoice.Taken taken -> Stream.of(taken.snapshot().name());
-            case SnapshotChoice.Unclear unclear -> Stream.concat(
-                    unclear.candidates().stream().map(CatalogEntry::name),
-                    unclear.candidates().size() == 1 ? keptBefore().stream() : Stream.empty());
+            case SnapshotChoice.Unclear unclear ->
+                Stream.concat(
+                        unclear.candidates().stream().map(CatalogEntry::name),
+                        unclear.candidates().size() == 1 ? keptBefore().stream() : Stream.empty());
             case SnapshotChoice.NoneFits none -> keptBefore().stream();
         };
     }
@@ -85,13 +103,16 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         CatalogEntry other = candidates.getLast();
         return other.start().isBefore(best.start())
                 ? "Its snapshot has much less data than an older one. If data is gone by mistake, restore it from "
-                        + ShortText.of(other.name(), 255) + ", and take a Snapshot. If it is no longer wanted, set spec.restoreFrom.since to " + Timestamps.text(best.start())
+                        + ShortText.of(other.name(), 255)
+                        + ", and take a Snapshot. If it is no longer wanted, set spec.restoreFrom.since to "
+                        + Timestamps.text(best.start())
                 : CORRECT_SCHEDULE;
     }
 
     private String repair(RecoveryPoint.Parts unreadable) {
         return "find out why these snapshots cannot be read: " + listed(unreadable.names())
-                + ". Put their files back, or send DELETE /_snapshot/" + Registration.name(repository) + "/<name> for each";
+                + ". Put their files back, or send DELETE /_snapshot/" + Registration.name(repository)
+                + "/<name> for each";
     }
 
     private static boolean isTooLarge(SnapshotInfo snapshot) {
@@ -151,7 +172,6 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         return point.outcome(RecoveryPoint.Outcome.Restores)
                 .snapshot(chosen.name())
                 .startedAt(Timestamps.text(chosen.start()))
-                
                 .missing(RecoveryPoint.Parts.of(missing))
                 .excluded(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.EXCLUDED)))
                 .newer(RecoveryPoint.Parts.of(losses.get(UnsavedDataRule.Cause.NEWER)))

@@ -49,7 +49,11 @@ record UnsavedDataRule(
                 living.streams().stream().map(DataStreamInfo::name).collect(Collectors.toSet());
         ofIndices().forEach((name, cause) -> losses.get(cause)
                 .add((streams.contains(name) ? "data stream " : "") + ShortText.of(name, 255)));
-        snapshot.info().failures().stream().map(shard -> "shards of " + ShortText.of(shard.index(), 255)).distinct().sorted().forEach(losses.get(Cause.MISSING)::add);
+        snapshot.info().failures().stream()
+                .map(shard -> "shards of " + ShortText.of(shard.index(), 255))
+                .distinct()
+                .sorted()
+                .forEach(losses.get(Cause.MISSING)::add);
         return losses;
     }
 

@@ -2,6 +2,9 @@ package dev.shardwright.snapshot.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,5 +108,22 @@ class DefaultSnapshotTest {
     private void stream(String name, String member) {
         add(member).hidden = true;
         cluster.streams.add(new DataStreamInfo(name, List.of(member), List.of(), true, false));
+    }
+
+    @Test
+    void pluginsAreRequestedAgainAfterATimeOut() {
+        AtomicInteger requests = new AtomicInteger();
+        FakeElasticsearch slow = new FakeElasticsearch() {
+            @Override
+            public Reply<ClusterFeatures> featuresOfNodes() {
+                requests.incrementAndGet();
+                return Reply.failure(FailureKind.TIMED_OUT, "no answer");
+            }
+        };
+        slow.repositories.putAll(cluster.repositories);
+        slow.indices.put("team", cluster.indices.get("team"));
+        new SnapshotWorld(slow, 1).run();
+        assertThat(slow.snapshots).as("a backup does not wait for ever").hasSize(1);
+        assertThat(requests).hasValueGreaterThan(1);
     }
 }
