@@ -66,9 +66,7 @@ class AnnouncedLossTest {
 
         shop.namespace().recreate();
         shop.namespace().apply(git);
-        assertThat(shop.cluster()
-                        .awaitStalledMessage("spec.restoreFrom.snapshot", Shop.SOON)
-                        .getMessage())
+        assertThat(shop.cluster().awaitStalledMessage("To choose", Shop.SOON).getMessage())
                 .contains(wiped, full);
         shop.namespace().apply(shop.manifest("snapshot: " + full));
         shop.awaitServing();

@@ -46,13 +46,13 @@ public final class CatalogEntry {
 
     /** The newest snapshot of each kind. */
     static List<CatalogEntry> newestOfEach(Stream<CatalogEntry> newestFirst) {
-        return newestOfEach(newestFirst, CatalogEntry::kind);
+        return firstOfEach(newestFirst, CatalogEntry::kind);
     }
 
-    static List<CatalogEntry> newestOfEach(Stream<CatalogEntry> newestFirst, Function<CatalogEntry, ?> kind) {
-        Map<Object, CatalogEntry> newest = new LinkedHashMap<>();
-        newestFirst.forEachOrdered(entry -> newest.putIfAbsent(kind.apply(entry), entry));
-        return List.copyOf(newest.values());
+    static List<CatalogEntry> firstOfEach(Stream<CatalogEntry> snapshots, Function<CatalogEntry, ?> kind) {
+        Map<Object, CatalogEntry> first = new LinkedHashMap<>();
+        snapshots.forEachOrdered(entry -> first.putIfAbsent(kind.apply(entry), entry));
+        return List.copyOf(first.values());
     }
 
     public SnapshotSummary summary() {

@@ -30,7 +30,7 @@ final class ClusterBackupRule {
     /** Those of the series that had not ended. */
     private final List<CatalogEntry> lastRuns;
 
-    /** The last snapshot with each state, of those that may be of the whole cluster. */
+    /** The newest and the oldest snapshot with each state, of those that may be of the whole cluster. */
     private final List<CatalogEntry> states;
 
     private final Map<CatalogEntry, Integer> indices = new HashMap<>();
@@ -45,10 +45,17 @@ final class ClusterBackupRule {
         this.lastRuns = ofAllSeries.stream()
                 .filter(last -> !hasEnded(last, ofAllSeries.getFirst().start()))
                 .toList();
-        this.states = CatalogEntry.newestOfEach(
-                complete.stream()
-                        .filter(other -> other.isOfCluster() || other.hasOnlyExclusions() || !other.recordsSelection()),
-                other -> List.of(other.summary().globalState(), other.summary().featureStates()));
+        this.states = Stream.of(complete, complete.reversed())
+                .flatMap(ClusterBackupRule::firstWithEachState)
+                .toList();
+    }
+
+    private static Stream<CatalogEntry> firstWithEachState(List<CatalogEntry> snapshots) {
+        return CatalogEntry.firstOfEach(
+                snapshots.stream()
+                        .filter(one -> one.isOfCluster() || one.hasOnlyExclusions() || !one.recordsSelection()),
+                one -> List.of(one.summary().globalState(), one.summary().featureStates()))
+                .stream();
     }
 
     boolean isBackup(CatalogEntry snapshot) {

@@ -78,9 +78,8 @@ public final class SnapshotChoiceRule {
                 wanted.part().map(part -> widest(newest.get(), part)).orElse(newest.get());
         return unreadable(chosen)
                 .or(() -> isRecovery() ? passedOver(chosen) : Optional.empty())
-                // With a time, the user has answered these two questions.
-                .or(() -> wanted.before().isEmpty() ? emptySuccessor(chosen) : Optional.empty())
-                .or(() -> wanted.before().isEmpty() && isRecovery() ? shrunk(chosen) : Optional.empty())
+                // With a time, the user has answered this question.
+                .or(() -> wanted.before().isEmpty() ? largerBefore(chosen) : Optional.empty())
                 .orElseGet(() -> take(chosen, this::isCandidate));
     }
 
@@ -177,13 +176,18 @@ public final class SnapshotChoiceRule {
                 .findFirst();
     }
 
-    /** The lost cluster may have had another schedule, whose runs are not among the candidates. */
-    private Optional<SnapshotChoice> emptySuccessor(CatalogEntry chosen) {
-        return new SuccessorRule(chosen, complete, this::isCandidate)
-                .largerPredecessor()
+    /** The lost cluster may have had another schedule, whose runs are no candidates. They are offered last. */
+    private Optional<SnapshotChoice> largerBefore(CatalogEntry chosen) {
+        return emptySuccessor(chosen, this::isCandidate)
+                .or(() -> isRecovery() ? shrunk(chosen) : Optional.empty())
                 .or(() -> isRecovery() && wanted.schedule().isEmpty()
-                        ? new SuccessorRule(chosen, complete, any -> true).largerPredecessor()
-                        : Optional.empty())
+                        ? emptySuccessor(chosen, any -> true)
+                        : Optional.empty());
+    }
+
+    private Optional<SnapshotChoice> emptySuccessor(CatalogEntry chosen, Predicate<CatalogEntry> counts) {
+        return new SuccessorRule(chosen, complete, counts)
+                .largerPredecessor()
                 .map(lost -> text.emptySuccessor(chosen, lost));
     }
 
@@ -213,7 +217,7 @@ public final class SnapshotChoiceRule {
                     earlier);
         }
         // Most snapshots can lack the part, so a note looks only at the last one of each kind.
-        List<CatalogEntry> kinds = CatalogEntry.newestOfEach(
+        List<CatalogEntry> kinds = CatalogEntry.firstOfEach(
                 before(chosen),
                 other -> List.of(other.series(), other.metadata(SnapshotMetadata.SELECTION), other.cluster()));
         Stream<CatalogEntry> earlier = Stream.concat(

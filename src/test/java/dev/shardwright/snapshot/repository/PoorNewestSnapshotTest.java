@@ -137,4 +137,14 @@ class PoorNewestSnapshotTest {
         assertThat(choice).returns(null, RecoveryChoice::snapshot).returns(1, RecoveryChoice::snapshots);
         assertThat(choice.message()).contains(since);
     }
+
+    @Test
+    void backupOfTheEarlierClusterIsOfferedBeforeItsLargerExport() {
+        FakeSnapshot full = lost.manual("full", 0, ALL, "orders=15");
+        counted(full, 500);
+        lost.manual("export", 1, ALL, "orders=15 later=3").globalState = false;
+        lost.writer = "next";
+        counted(lost.manual("wiped", 2, ALL, "orders=8"), 1);
+        lost.assertAsks("", full);
+    }
 }
