@@ -209,7 +209,6 @@ record RecoveryRule(
     }
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
-
         Restore restore = new Restore();
         restore.setMetadata(Ownership.metadata(cluster, name).build());
         restore.setSpec(RestoreSpecBuilder.builder()

@@ -7,6 +7,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -62,6 +64,7 @@ class RecoveryAfterExclusionTest {
         shop.namespace().apply(shop.manifest("snapshot: " + manual));
         shop.awaitServing();
         shop.assertHas(120);
+        Instant wentBack = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         shop.namespace().apply(shop.git(false));
         shop.awaitNextSnapshot();
         awaitDeletionOf(shop, List.of(runs(shop).getLast()));
@@ -69,6 +72,9 @@ class RecoveryAfterExclusionTest {
 
         shop.namespace().recreate();
         shop.namespace().apply(shop.git(false));
+        // The run that did not come back still has much more data.
+        shop.cluster().awaitStalledMessage("spec.restoreFrom.since", Shop.SOON);
+        shop.namespace().apply(shop.manifest("since: '" + wentBack + "'"));
         shop.awaitServing();
         awaitDeletionOf(shop, List.of(runs(shop).getLast()));
         assertThat(runs(shop)).contains(newer);

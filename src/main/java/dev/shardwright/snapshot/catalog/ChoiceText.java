@@ -79,8 +79,7 @@ record ChoiceText(SnapshotCatalog catalog, WantedSnapshot wanted, ClusterBackupR
 
     SnapshotChoice shrunk(CatalogEntry chosen, CatalogEntry larger) {
         return new SnapshotChoice.Unclear(
-                comparison(chosen, larger, "is older, but most of its data was deleted since"),
-                List.of(chosen, larger));
+                comparison(chosen, larger, "is older, but has more than twice as much data"), List.of(chosen, larger));
     }
 
     SnapshotChoice emptySuccessor(CatalogEntry chosen, CatalogEntry lost) {

@@ -47,12 +47,12 @@ final class RecoveryPointWatch {
         SnapshotRepository repository = run.resource();
         Optional<RecoveryPointReport> wanted = report(repository, references);
         if (wanted.isEmpty()) {
-            write(run, null);
+            // While the cluster is not known, what was kept for it stays kept.
+            references.clusterUuid(repository).ifPresent(known -> write(run, null));
             return Optional.empty();
         }
         RecoveryPointReport report = wanted.get();
         List<Snapshot> resources = references.snapshots(repository);
-
         Optional<Occasion> occasion = Optional.of(new Occasion(
                 report.request(),
                 report.declared().isPresent(),

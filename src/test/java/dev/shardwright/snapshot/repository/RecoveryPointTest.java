@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +122,11 @@ class RecoveryPointTest {
         assertThat(current().action()).contains("would stop");
 
         world.recovery = RecoveryState.NONE;
+        world.uuid = Optional.empty();
+        world.reconcile();
+        assertThat(current().kept()).as("while the cluster is not known").contains(full.name);
+
+        world.uuid = Optional.of(FakeElasticsearch.UUID);
         world.reconcileAfter(Duration.ofMinutes(1));
         assertThat(current().outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
         assertThat(current().kept()).isEmpty();

@@ -126,6 +126,6 @@ class SuccessionTest {
         assertThat(lost.choice("").message()).contains("started empty", "full (2026-01-01T01:00:01Z)");
         assertThat(lost.choice("before: '2026-01-01T03:00:01Z'").snapshot()).isEqualTo("empty");
         taken("restored", 2, "next", "here", 9);
-        assertThat(lost.choice("").message()).contains("most of its data was deleted", "restored (");
+        assertThat(lost.choice("").message()).contains("more than twice as much data", "restored (");
     }
 }
