@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.elasticsearch.Wildcards;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -832,9 +833,42 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value) {
-        transientSettings.compute(key, (any, before) -> value.map(TextNode::new).orElse(null));
-        return Reply.answer(new Outcome.Accepted<>(new Done()));
+    public Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
+        return putClusterSettings(Set.of(), () -> settings.forEach((key, value) ->
+                transientSettings.compute(key, (any, before) -> value.map(TextNode::new).orElse(null))));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys) {
+        return putClusterSettings(keys, () -> persistentSettings.keySet()
+                .removeIf(key -> keys.stream().anyMatch(pattern -> Wildcards.match(pattern, key))));
+    }
+
+    /** A change archives the unknown settings that a restore has brought. The next one must reset them. */
+    private Reply<Outcome<Done>> putClusterSettings(Set<String> reset, Runnable change) {
+        if (persistentSettings.keySet().stream().anyMatch(key -> key.startsWith("archived.") && !reset.contains(key))) {
+            return refused(400, "illegal_argument_exception", "unknown setting");
+        }
+        change.run();
+        for (String key : List.copyOf(persistentSettings.keySet())) {
+            if (key.startsWith("unknown.")) {
+                persistentSettings.put("archived." + key, persistentSettings.remove(key));
+            }
+        }
+        return accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<Done>> deleteLegacyTemplates() {
+        change("deletes the legacy templates");
+        return accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<Done>> resetFeatures() {
+        change("resets the features");
+        indices.values().removeIf(index -> index.system);
+        return accepted(new Done());
     }
 
     @Override

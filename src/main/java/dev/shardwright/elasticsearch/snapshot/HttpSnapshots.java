@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
 import co.elastic.clients.json.JsonData;
@@ -313,11 +314,37 @@ public interface HttpSnapshots extends SnapshotApi {
     }
 
     @Override
-    default Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.putObject("transient").put(key, value.orElse(null));
-        return client().askRefusable(
-                        Kind.SLOW, Request.put("/_cluster/settings?master_timeout=20s&timeout=20s", body), key);
+    default Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
+        ObjectNode values = JsonNodeFactory.instance.objectNode();
+        settings.forEach((key, value) -> values.put(key, value.orElse(null)));
+        return putClusterSettings("transient", values);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys) {
+        ObjectNode values = JsonNodeFactory.instance.objectNode();
+        keys.forEach(values::putNull);
+        return putClusterSettings("persistent", values);
+    }
+
+    private Reply<Outcome<Done>> putClusterSettings(String scope, ObjectNode values) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().set(scope, values);
+        return change(Request.put("/_cluster/settings?master_timeout=20s&timeout=20s", body));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> deleteLegacyTemplates() {
+        return change(Request.confirmed(SERVER_TIMEOUTS, es -> es.indices().deleteTemplate(all -> all.name("*")).acknowledged()));
+    }
+
+    /** The answer has a result for each feature. One that could not be reset keeps its indices. */
+    @Override
+    default Reply<Outcome<Done>> resetFeatures() {
+        return change(Request.post("/_features/_reset", "", JsonNode.class, results -> new Done()));
+    }
+
+    private Reply<Outcome<Done>> change(Request<Done> request) {
+        return client().ask(request.as(Kind.SLOW).refusable());
     }
 
     @Override

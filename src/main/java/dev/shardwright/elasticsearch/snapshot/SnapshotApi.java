@@ -76,8 +76,17 @@ public interface SnapshotApi {
     /** Starts a restore, and does not wait for its end. Nothing is restored unless all of it can start. */
     Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
 
-    /** Sets a transient cluster setting, or resets it. */
-    Reply<Outcome<Done>> putTransientSetting(String key, Optional<String> value);
+    /** Sets all of these transient cluster settings, or none. An empty value resets one. */
+    Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings);
+
+    /** Resets all of these persistent cluster settings, or none. A key can end with {@code *}. */
+    Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys);
+
+    /** Deletes all legacy index templates. Elasticsearch creates its own again. */
+    Reply<Outcome<Done>> deleteLegacyTemplates();
+
+    /** Deletes the system indices of all features. */
+    Reply<Outcome<Done>> resetFeatures();
 
     /** Starts or stops ILM, if the server has it. */
     Reply<Outcome<Done>> runLifecyclePolicies(boolean run);

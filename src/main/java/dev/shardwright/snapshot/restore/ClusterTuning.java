@@ -64,7 +64,7 @@ record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPo
     void apply(TargetCluster cluster) {
         settings.forEach((key, value) -> {
             if (current(cluster, key).isEmpty()) {
-                cluster.ask(api -> api.putTransientSetting(key, Optional.of(value)));
+                cluster.ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value))));
             }
         });
         if (pausesPolicies) {
@@ -76,7 +76,7 @@ record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPo
     void undo(TargetCluster cluster) {
         settings.forEach((key, value) -> {
             if (current(cluster, key).equals(Optional.of(value))) {
-                cluster.require(api -> api.putTransientSetting(key, Optional.empty()));
+                cluster.require(api -> api.putTransientSettings(Map.of(key, Optional.empty())));
             }
         });
         if (pausesPolicies) {

@@ -1,0 +1,70 @@
+package dev.shardwright.recovery;
+
+import dev.shardwright.elasticsearch.data.DataApi;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import dev.shardwright.connection.TargetCluster;
+import java.util.TreeMap;
+
+/**
+ * Holds what would change the restored data, and lifts the limits that would keep it out, from the first attempt of a recovery
+ * to its end. The settings are transient: they win over those of the lost cluster and of the nodes, a restore of the global state
+ * keeps them, and no snapshot has them. They are constants, so the end needs no record.
+ */
+public final class RecoveryPause {
+    static final String CLOSING = "cluster.indices.close.enable";
+
+    /** A server accepts all settings of a group, or none. */
+    private static final List<Map<String, String>> GROUPS = List.of(
+            Map.of("data_streams.lifecycle.poll_interval", "3650d"),
+            Map.of(
+                    // Transforms and jobs come back before their indices.
+                    "cluster.persistent_tasks.allocation.enable", "none",
+                    "cluster.routing.allocation.enable", "all",
+                    "cluster.routing.allocation.total_shards_per_node", "-1",
+                    "cluster.max_shards_per_node", "1000000",
+                    "cluster.max_shards_per_node.frozen", "1000000",
+                    CLOSING, "true"),
+            Map.of(
+                    "cluster.routing.allocation.disk.watermark.low", "98%",
+                    "cluster.routing.allocation.disk.watermark.high", "98%",
+                    "cluster.routing.allocation.disk.watermark.flood_stage", "99%"));
+
+    private RecoveryPause() {}
+
+    /** A transient value of a user stays. A refused group is one that this server does not offer. */
+    public static void begin(TargetCluster cluster) {
+        Map<String, JsonNode> current = cluster.require(DataApi::storedSettings).temporary();
+        for (Map<String, String> group : GROUPS) {
+            Map<String, Optional<String>> missing = new TreeMap<>();
+            group.forEach((key, value) -> missing.put(key, Optional.of(value)));
+            missing.keySet().removeAll(current.keySet());
+            if (!missing.isEmpty()) {
+                cluster.ask(api -> api.putTransientSettings(missing));
+            }
+        }
+        cluster.require(api -> api.runLifecyclePolicies(false));
+    }
+
+    /** A value that a user has set meanwhile stays. */
+    public static void end(TargetCluster cluster) {
+        cluster.require(api -> api.runLifecyclePolicies(true));
+        Map<String, Optional<String>> own = new TreeMap<>();
+        cluster.require(DataApi::storedSettings).temporary().forEach((key, value) -> {
+            if (value(key).equals(Optional.of(value.asText()))) {
+                own.put(key, Optional.empty());
+            }
+        });
+        if (!own.isEmpty()) {
+            cluster.require(api -> api.putTransientSettings(own));
+        }
+    }
+
+    /** The value that a setting has during the pause; empty if it keeps its own. */
+    static Optional<String> value(String key) {
+        return GROUPS.stream().flatMap(group -> Stream.ofNullable(group.get(key))).findFirst();
+    }
+}
