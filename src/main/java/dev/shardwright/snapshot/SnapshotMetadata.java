@@ -40,6 +40,9 @@ public final class SnapshotMetadata {
     /** What it has although spec.indices does not name it: see {@link HiddenData}. */
     public static final String HIDDEN = Names.GROUP + "/hidden";
 
+    /** Key for what a restore does not bring back by itself: the notes, or their digest. */
+    public static final String NOTES = Names.GROUP + "/notes";
+
     /** The limit of Elasticsearch for all metadata. */
     public static final int MOST_BYTES = 1024;
 

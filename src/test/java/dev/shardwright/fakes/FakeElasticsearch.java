@@ -269,6 +269,8 @@ public class FakeElasticsearch implements DataApi {
                 name, wanted.metadata(), clock.instant(), clock.instant().plus(snapshotDuration));
         snapshot.outcome = outcome;
         snapshot.globalState = wanted.globalState();
+        snapshot.persistentSettings.putAll(persistentSettings);
+        snapshot.marks.putAll(marks);
         streams.stream()
                 .filter(s -> wanted.indices().contains(s.name())
                         || (s.system() && all.stream().anyMatch(i -> s.all().contains(i.name))))
@@ -420,8 +422,12 @@ public class FakeElasticsearch implements DataApi {
         }
         change("restores " + name);
         if (restore.globalState()) {
-            marks.clear(); // the snapshots of the fake have no component templates
+            marks.clear();
+            marks.putAll(snapshots.get(name).marks);
+            persistentSettings.clear();
+            persistentSettings.putAll(snapshots.get(name).persistentSettings);
         }
+        restored.values().forEach(this::allocate);
         indices.values().removeIf(index -> isOf(restore.featureStates(), false, index));
         indices.putAll(restored);
         for (DataStreamInfo stream : storedStreams) {
@@ -457,21 +463,36 @@ public class FakeElasticsearch implements DataApi {
         if (before != null) {
             index.settings.put(FakeIndex.HISTORY, newId()); // a new index has none
         }
-        index.settings.keySet().removeAll(restore.leftOut());
+        index.settings.keySet().removeIf(key -> restore.leftOut().stream().anyMatch(pattern -> Wildcards.match(pattern, key)));
         index.settings.putAll(restore.settings());
         index.lacking = false;
         if (!restore.aliases()) {
             index.aliases.clear();
         }
-        Map<String, String> filters = IndexOrigin.of(index.details(), Set.of()).allocation();
-        index.shards.replaceAll(
-                s -> features.canHold(filters) ? FakeIndex.Shard.WAITING : FakeIndex.Shard.ALLOCATION_FAILED);
+        
         // The shards of a mounted index are recovered from the snapshot that has their files.
         index.source = Optional.of(Mount.of(index.details())
                 .map(mount -> new ShardRecovery.Source(mount.repository(), mount.snapshot(), source.index()))
                 .orElse(source));
         index.remembered = true;
         return index;
+    }
+
+    /** A shard that no node may take is not tried again. */
+    private void allocate(FakeIndex index) {
+        Map<String, String> ofCluster = new TreeMap<>();
+        Stream.of(persistentSettings, transientSettings)
+                .forEach(all -> all.forEach((key, value) -> ofCluster.put(key.replace("cluster.routing.allocation.", ""), value.asText())));
+        String enable = index.settings.getOrDefault("index.routing.allocation.enable", ofCluster.getOrDefault("enable", "all"));
+        int limit = Integer.parseInt(index.settings.getOrDefault(
+                "index.routing.allocation.total_shards_per_node", ofCluster.getOrDefault("total_shards_per_node", "-1")));
+        long places = features.nodesFor(IndexOrigin.of(index.details(), Set.of()).allocation())
+                        .filter(node -> features.nodesFor(ofCluster).anyMatch(node::equals) && Set.of("all", "primaries").contains(enable))
+                        .count()
+                * (limit < 0 ? index.shards.size() : limit);
+        for (int i = 0; i < index.shards.size(); i++) {
+            index.shards.set(i, i < places ? FakeIndex.Shard.WAITING : FakeIndex.Shard.REFUSED);
+        }
     }
 
     private Optional<String> withTwoWriteIndices(Map<String, FakeIndex> restored) {
@@ -715,10 +736,13 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<Done>> close(String name) {
-        return change("closes", name, index -> {
+        if (indices.containsKey(name) && indices.get(name).isBeingRestored()) {
+            return refused(400, "illegal_argument_exception", "Cannot close indices that are being restored");
+        }
+        return Outcome.then(hasWritableMetadata(name), done -> change("closes", name, index -> {
             index.open = false;
-            return new Done();
-        });
+            return done;
+        }));
     }
 
     @Override
@@ -752,8 +776,14 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<Deletion>> deleteIndex(String name) {
-        change("deletes index " + name);
-        return accepted(indices.remove(name) == null ? Deletion.NOTHING_THERE : Deletion.DELETED);
+        return Outcome.map(hasWritableMetadata(name), done -> {
+            change("deletes index " + name);
+            return indices.remove(name) == null ? Deletion.NOTHING_THERE : Deletion.DELETED;
+        });
+    }
+
+    private Reply<Outcome<Done>> hasWritableMetadata(String name) {
+        return Outcome.then(unblocked(List.of(name), "index.blocks.metadata"), done -> unblocked(List.of(name), "index.blocks.read_only"));
     }
 
     @Override

@@ -27,6 +27,8 @@ public final class FakeIndex {
         COPYING,
         STARTED,
         ALLOCATION_FAILED,
+        /** No node may take it. */
+        REFUSED,
         LOST
     }
 
@@ -103,6 +105,10 @@ public final class FakeIndex {
         }
     }
 
+    boolean isBeingRestored() {
+        return source.isPresent() && (shards.contains(Shard.WAITING) || shards.contains(Shard.COPYING));
+    }
+
     public boolean allShardsStarted() {
         return shards.stream().allMatch(s -> s == Shard.STARTED);
     }
@@ -157,6 +163,7 @@ public final class FakeIndex {
             case WAITING -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "no_attempt", source);
             case ALLOCATION_FAILED ->
                 unassigned(number, "ALLOCATION_FAILED", "a file is corrupt", "deciders_no", source);
+            case REFUSED -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "deciders_no", source);
             case LOST -> unassigned(number, "NODE_LEFT", "node_left [n1]", "no_valid_shard_copy", Optional.empty());
             case COPYING -> new IndexShards.Copy(number, true, ShardCopy.State.INITIALIZING, Optional.empty(), source);
             case STARTED ->

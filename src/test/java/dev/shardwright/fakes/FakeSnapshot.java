@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
@@ -25,6 +26,8 @@ public final class FakeSnapshot {
 
     public final List<DataStreamInfo> streams = new ArrayList<>();
     public boolean globalState;
+    public final Map<String, JsonNode> persistentSettings = new TreeMap<>();
+    public final Map<String, String> marks = new TreeMap<>();
 
     public final Instant start;
     public Instant end;

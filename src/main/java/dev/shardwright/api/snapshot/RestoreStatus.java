@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -66,6 +67,11 @@ public record RestoreStatus(
         @JsonPropertyDescription("The result of the comparison.")
         VerificationResult verification,
 
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("For spec.restoreFrom: the settings of the lost cluster that would have kept its data from coming back."
+                + " At most 1,000 are listed.")
+        List<String> overridden,
+
         @JsonPropertyDescription("Internal record: what is restored, and the settings to set again at the end."
                 + " JSON, compressed (gzip, Base64) if it is long. Absent after the Restore has ended. Do not edit.")
         String record,
@@ -80,7 +86,8 @@ public record RestoreStatus(
         implements HasConditions {
 
     public RestoreStatus {
-        conditions = Copies.of(conditions);
+        overridden = Copies.of(overridden);
+ conditions = Copies.of(conditions);
     }
 
     public static RestoreStatus none() {

@@ -64,7 +64,8 @@ public record AllocationFilters(Map<String, String> settings) {
         return values(settings.getOrDefault(TIERS, "")).toList();
     }
 
-    private static Stream<String> values(String list) {
+    /** The entries of a list with commas. */
+    public static Stream<String> values(String list) {
         return Arrays.stream(list.split(",", -1)).map(String::strip).filter(value -> !value.isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import co.elastic.clients.elasticsearch.features.ResetFeaturesRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
@@ -256,7 +257,7 @@ public interface HttpSnapshots extends SnapshotApi {
      */
     @Override
     default Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
-        if (restore.indices().isEmpty() && !restore.globalState() && NO_FEATURES.containsAll(restore.featureStates())) {
+        if (restore.isEmpty()) {
             return Reply.failure(
                     FailureKind.UNEXPECTED,
                     "The request was not sent: a restore without indices would restore all of them.");
@@ -334,13 +335,13 @@ public interface HttpSnapshots extends SnapshotApi {
 
     @Override
     default Reply<Outcome<Done>> deleteLegacyTemplates() {
-        return change(Request.confirmed(SERVER_TIMEOUTS, es -> es.indices().deleteTemplate(all -> all.name("*")).acknowledged()));
+        return change(Request.deleteUnconfirmed("/_template/*?master_timeout=20s"));
     }
 
     /** The answer has a result for each feature. One that could not be reset keeps its indices. */
     @Override
     default Reply<Outcome<Done>> resetFeatures() {
-        return change(Request.post("/_features/_reset", "", JsonNode.class, results -> new Done()));
+        return change(Request.checked(ResetFeaturesRequest._ENDPOINT, ResetFeaturesRequest.of(all -> all), JsonNode.class, results -> new Done()));
     }
 
     private Reply<Outcome<Done>> change(Request<Done> request) {

@@ -63,6 +63,21 @@ public record NewRestore(
                 Map.of("index.number_of_replicas", "0", "index.auto_expand_replicas", "false", COPY_OF, uid));
     }
 
+    /** The same restore with another part of the state. */
+    public NewRestore withState(boolean global, List<String> features) {
+        return new NewRestore(indices, partial, renaming, aliases, global, features, leftOut, settings);
+    }
+
+    /** The same restore without these index settings. */
+    public NewRestore without(Set<String> keys) {
+        List<String> all = Stream.concat(leftOut.stream(), keys.stream()).toList();
+        return new NewRestore(indices, partial, renaming, aliases, globalState, featureStates, all, settings);
+    }
+
+    public boolean isEmpty() {
+        return indices.isEmpty() && !globalState && featureStates.stream().allMatch("none"::equals);
+    }
+
     /** The restore of these indices and data streams with the options of a spec. */
     public static NewRestore of(RestoreSpec spec, List<String> indices) {
         Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());

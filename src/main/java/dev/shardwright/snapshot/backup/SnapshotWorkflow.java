@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -129,8 +131,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                         "the ConfigMap with the list of indices is missing: it is created again"));
         HiddenData hidden = new SnapshotSelection(run.resource(), cluster).hidden();
         String repository = repository();
-        Outcome<Done> outcome =
-                cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), what(counts, hidden)));
+        NewSnapshot wanted = what(counts, hidden);
+        Outcome<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), wanted));
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {
                 throw startOver(SnapshotReason.IndexDeleted, ErrorText.of(why));
@@ -288,6 +290,12 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 .ifPresent(text -> marks.put(SnapshotMetadata.MEMBERS, text));
         references.home(run.resource()).ifPresent(home -> marks.put(SnapshotMetadata.HOME, home));
         hidden.text(marks).ifPresent(text -> marks.put(SnapshotMetadata.HIDDEN, text));
+        if (prerequisites().repository().getSpec().clusterRef() != null) {
+            SnapshotNotes.of(
+                            cluster.require(DataApi::listIndices).readable(),
+                            reader.ifReported(DataApi::features).flatMap(ClusterFeatures::license))
+                    .store(marks, cluster);
+        }
         CarriedCounts.text(counts, marks).ifPresent(text -> marks.put(SnapshotMetadata.COUNTS, text));
         return new NewSnapshot(
                 counts.names(),

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /** A copy of each doubt in the cluster, so that a SnapshotRepository that is created again does not forget it. */
 public record DoubtMarks(TargetCluster cluster) {
-    private static final String PREFIX = "doubt-";
+    public static final String PREFIX = "doubt-";
 
     private static final int LONGEST_INDEX_NAME = 255;
 

@@ -19,37 +19,24 @@ import java.util.TreeMap;
  *
  * @param settings those to set. The cluster had none of them
  * @param rate the limit on recoveries during the restore
- * @param pausesPolicies whether ILM is stopped. It would delete old indices before they are counted
+ * @param pausesPolicies whether ILM is stopped. Only the recoveries of releases up to fd610463 have it
  */
 record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPolicies) {
-    private static final String STREAM_LIFECYCLE = "data_streams.lifecycle.poll_interval";
-    private static final String NEVER = "3650d";
-
-    /**
-     * Decides on the changes. It has no side effects.
-     *
-     * @param configured the limit in the configuration of the nodes
-     * @param isIdle whether it is an ElasticCluster without other data
-     */
-    static ClusterTuning of(Restore restore, StoredSettings stored, Optional<String> configured, boolean isIdle) {
+    /** @param isIdle whether it is an ElasticCluster without other data */
+    static ClusterTuning of(RestoreRun at, StoredSettings stored, boolean isIdle) {
         Optional<String> temporary = value(stored.temporary(), RecoveryRate.SETTING);
         Optional<String> ofUser = temporary
                 .or(() -> value(stored.persistent(), RecoveryRate.SETTING))
-                .or(() -> configured);
-        Optional<String> wanted = Optional.ofNullable(restore.getSpec().maxBytesPerSec())
+                .or(() -> at.references().configuredRate(at.restore(), at.place()));
+        Optional<String> wanted = Optional.ofNullable(at.spec().maxBytesPerSec())
                 .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()))
                 .or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> isIdle && ofUser.isEmpty()))
                 // Such a value can be that of another Restore, so it could not be set back afterwards.
                 .filter(any -> temporary.isEmpty());
-        Map<String, String> settings = new TreeMap<>();
-        wanted.ifPresent(text -> settings.put(RecoveryRate.SETTING, text));
-        if (restore.purpose() == RestorePurpose.RECOVERY && !stored.temporary().containsKey(STREAM_LIFECYCLE)) {
-            settings.put(STREAM_LIFECYCLE, NEVER);
-        }
         return new ClusterTuning(
-                settings,
+                wanted.map(text -> Map.of(RecoveryRate.SETTING, text)).orElse(Map.of()),
                 wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()),
-                restore.purpose() == RestorePurpose.RECOVERY);
+                false);
     }
 
     boolean changesRate() {

@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param lifecycles the new names of the data streams whose lifecycle is disabled
  * @param carried the counts from the metadata of the snapshot, if there are no others
  * @param tuning the temporary changes of the cluster; null if its settings are not known
+ * @param recovery null unless it is an attempt of a recovery
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -39,7 +40,8 @@ record Coverage(
         boolean marked,
         List<String> lifecycles,
         List<CarriedCounts.Group> carried,
-        ClusterTuning tuning) {
+        ClusterTuning tuning,
+ RecoveryChanges recovery) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 

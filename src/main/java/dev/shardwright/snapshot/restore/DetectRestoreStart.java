@@ -34,11 +34,9 @@ record DetectRestoreStart(
         keys = Set.copyOf(keys);
     }
 
-    RestoreStart detect(TargetCluster cluster) {
-        List<IndexDetails> there = cluster.require(api -> IndexList.of(api, targets::contains)).stream()
-                .filter(i -> targets.contains(i.name()))
-                .sorted(Comparator.comparing(IndexDetails::name))
-                .toList();
+    /** @param liftsBlocks whether the Restore lifts a metadata block later. Otherwise it waits until a user does */
+    RestoreStart detect(TargetCluster cluster, boolean liftsBlocks) {
+        List<IndexDetails> there = new RestoredIndices(cluster).read(targets);
         List<String> open = there.stream()
                 .filter(IndexDetails::open)
                 .map(IndexDetails::name)
@@ -46,14 +44,19 @@ record DetectRestoreStart(
         if (open.isEmpty()) {
             return evaluate(there, Set.of());
         }
+        List<String> reporting = there.stream().filter(i -> i.open() && !(liftsBlocks && hidesRecoveries(i))).map(IndexDetails::name).toList();
         Set<String> restored = restored(
                 cluster.require(api -> api.shardStates(open)),
-                TargetCluster.accepted(RestoreProgress.recoveries(cluster, open)));
+                reporting.isEmpty() ? List.of() : TargetCluster.accepted(RestoreProgress.recoveries(cluster, reporting)));
         if (open.size() == targets.size()) {
-            // The shards of a mounted index show the snapshot from which it was mounted, and not this one.
-            there.stream().filter(i -> Mount.of(i).isPresent()).forEach(i -> restored.add(i.name()));
+            // The shards of a mounted index show the snapshot from which it was mounted, and not this one. A block can hide it.
+            there.stream().filter(i -> Mount.of(i).isPresent() || hidesRecoveries(i)).forEach(i -> restored.add(i.name()));
         }
         return evaluate(there, restored);
+    }
+
+    private static boolean hidesRecoveries(IndexDetails index) {
+        return RestoredIndices.blocks(index).contains(RestoredIndices.METADATA);
     }
 
     private RestoreStart evaluate(List<IndexDetails> there, Set<String> restored) {

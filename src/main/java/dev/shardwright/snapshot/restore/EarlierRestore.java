@@ -42,34 +42,17 @@ final class EarlierRestore {
                 && facts.unreadable().stream().noneMatch(index -> targets.contains(index.name()));
         boolean isMarked = RestoreMark.isNeeded(restore);
         Map<String, String> marks = isMarked ? new Marks(cluster).all() : Map.of();
-        if (restore.purpose() == RestorePurpose.RECOVERY) {
-            requireReadableAttempts(restore, marks);
-        }
+        
         RepeatRule rule = new RepeatRule(
                 restore,
                 record.place(),
                 marks,
                 isHarmless,
                 isMarked ? restoredBefore(cluster, record) : Optional.empty());
-        if (spec.includeGlobalState() && rule.refusal().isEmpty()) {
+        if (RestorePolicy.of(restore).request(restore, record).globalState() && rule.refusal().isEmpty()) {
             requireRoom(marks);
         }
         return rule;
-    }
-
-    /** An earlier attempt may have succeeded, or may have left indices and settings behind. */
-    private static void requireReadableAttempts(Restore restore, Map<String, String> marks) {
-        String prefix = Restore.recoveryPrefix(restore.getSpec().clusterRef().name());
-        Optional<Mark<RestoreMark>> unreadable =
-                RestoreMark.each(marks, prefix).filter(Mark::isUnreadable).findFirst();
-        if (unreadable.isPresent()) {
-            throw new WaitingException(
-                    SnapshotReason.MarkUnreadable,
-                    unreadable.get().problem()
-                            + ", so it is not known what an earlier recovery has restored. Check the data of the"
-                            + " cluster. To restore again: "
-                            + Mark.deletion(unreadable.get().name()));
-        }
     }
 
     /** A restore of the global state removes all marks, so the status keeps them meanwhile. */

@@ -31,6 +31,11 @@ final class Features {
         return spec.featureStates().stream().filter(f -> !f.equals("none")).toList();
     }
 
+    /** Their indices in a snapshot. */
+    static List<String> systemIndices(RestoreSpec spec, SnapshotInfo snapshot) {
+        return of(spec).stream().flatMap(feature -> snapshot.indicesByFeature().getOrDefault(feature, List.of()).stream()).distinct().sorted().toList();
+    }
+
     /** Whether a spec restores features or the global state. */
     static boolean hasState(RestoreSpec spec) {
         return spec.includeGlobalState() || !of(spec).isEmpty();

@@ -71,7 +71,7 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public LinkState cluster(Restore restore, SnapshotLocation place) {
         ResourceID id = ResourceID.fromResource(restore);
-        LinkState lookup = restore.purpose() == RestorePurpose.RECOVERY
+        LinkState lookup = RestorePolicy.of(restore).isAttempt()
                 ? link.stateDuringRecovery(restore, place)
                 : link.state(restore, place);
         if (place.external() == null) {

@@ -62,6 +62,11 @@ record MountCheck(Map<String, Mount> mounts) {
             return;
         }
         notes.add(Mount.describe(mounts));
+        problems(license, repositories).forEach(why -> obstacles.add(
+                new Obstacle(SnapshotReason.MountedSnapshotMissing, why + ", or set spec.mountedIndices to Skip")));
+    }
+
+    List<String> problems(Optional<String> license, Repositories repositories) {
         Map<String, Map<String, Mount>> problems = new TreeMap<>();
         license.filter(type -> !LICENSES.contains(type))
                 .ifPresent(type -> problems.put(
@@ -74,9 +79,7 @@ record MountCheck(Map<String, Mount> mounts) {
                         mount, registered, name -> snapshots.computeIfAbsent(name, repositories::snapshots))
                 .ifPresent(why ->
                         problems.computeIfAbsent(why, w -> new TreeMap<>()).put(index, mount)));
-        problems.forEach((why, indices) -> obstacles.add(new Obstacle(
-                SnapshotReason.MountedSnapshotMissing,
-                Mount.describe(indices) + ". " + why + ", or set spec.mountedIndices to Skip")));
+        return problems.keySet().stream().map(why -> Mount.describe(problems.get(why)) + ". " + why).toList();
     }
 
     /** Elasticsearch finds the repository by its UUID, which it does not know until it has read the repository. */

@@ -83,7 +83,7 @@ record RepeatRule(
         if (own.content() instanceof Stored.Value<RestoreMark>(var mark)) {
             // A recovery that has not succeeded has served no client, and its indices are removed.
             return Optional.of(marked(mark))
-                    .filter(why -> restore.purpose() != RestorePurpose.RECOVERY
+                    .filter(why -> !RestorePolicy.of(restore).isAttempt()
                             || why.reason() == SnapshotReason.AlreadyRestored);
         }
         if (Origin.isCopy(restore) || Origin.isUnknown(restore)) {

@@ -50,30 +50,16 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                     restore,
                     "status.record cannot be read. The restored indices may still have temporary"
                             + " settings, and indices that should be overwritten may be closed");
-        } else if (!record.get().hasNothingToUndo() || TestCopies.areMadeBy(restore)) {
-            undoChanges(restore, record.get());
-        }
-    }
-
-    private void undoChanges(Restore restore, RestoreRecord record) {
-        if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, record.place())) {
-            leftBehind.accept(
-                    restore,
-                    TestCopies.areMadeBy(restore)
-                            ? "these copies were not deleted: " + ShortList.of(record.targetNames())
-                            : record.changed());
             return;
         }
-        TargetCluster cluster = clusters.at(() -> references.cluster(restore, record.place()), run::check);
-        if (TestCopies.areMadeBy(restore)) {
-            new CopyRemoval(cluster, restore, record).run();
-            return;
-        }
-        record.tuning().ifPresent(tuning -> tuning.undo(cluster));
-        Optional<ErrorResponse> refusal = record.undo().apply(cluster);
-        if (refusal.isPresent()) {
-            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(refusal.get()));
-        }
+        RestoreRun at = RestoreRun.of(run, references, clusters, record.get().place());
+        at.policy().unfinished(record.get()).ifPresent(changes -> {
+            if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, at.place())) {
+                leftBehind.accept(restore, changes);
+            } else {
+                at.policy().finish(at, record.get(), false);
+            }
+        });
     }
 
     @Override

@@ -35,6 +35,10 @@ record RestoreEvidence(
         TargetCluster cluster,
         RestoreRecord record) {
 
+    static RestoreEvidence of(RestoreRun at, RestoreRecord record) {
+        return new RestoreEvidence(at.run(), at.references(), at.cluster(), record);
+    }
+
     /** Elasticsearch reads the metadata of each index before it starts. */
     void refused(ErrorResponse why) {
         if (ReadErrors.namesDamage(ErrorText.of(why)) && !isDeleted()) {
@@ -66,7 +70,7 @@ record RestoreEvidence(
         Set<String> differing = Stream.concat(comparison.counts().stream(), comparison.samples().differ().stream())
                 .map(Mismatch::index)
                 .collect(Collectors.toSet());
-        boolean isUntouched = spec.rename() != null || run.resource().purpose() == RestorePurpose.DRILL;
+        boolean isUntouched = spec.rename() != null || RestorePolicy.of(run.resource()).isIsolated();
         if (comparison.agrees()) {
             read();
         } else if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param aliases all aliases of the cluster
  * @param capacity the free disk space and the allowed shards; empty if the cluster does not report them
  * @param features the nodes, plugins and policies of the cluster; empty if it does not report them
+ * @param mounted the indices of the snapshot that its notes call mounted
  */
 record RestoreFacts(
         Optional<SnapshotInfo> snapshot,
@@ -41,7 +42,7 @@ record RestoreFacts(
         List<DataStreamInfo> streams,
         List<AliasInfo> aliases,
         Optional<ClusterCapacity> capacity,
-        Optional<ClusterFeatures> features) {
+        Optional<ClusterFeatures> features, Set<String> mounted) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
     private static final Set<FailureKind> HIDDEN =
             EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.BLOCKED, FailureKind.UNEXPECTED);
@@ -60,7 +61,7 @@ record RestoreFacts(
                         || name.startsWith(".ds-ilm-history-"));
     }
 
-    static RestoreFacts of(TargetCluster cluster, SnapshotLocation place) {
+    static RestoreFacts of(TargetCluster cluster, SnapshotLocation place, Set<String> mounted) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
         StoredSize size = snapshot.isPresent() ? StoredSize.read(cluster, place, snapshot.get()) : StoredSize.UNKNOWN;
         ServerIdentity server = cluster.ask(DataApi::identity);
@@ -74,7 +75,7 @@ record RestoreFacts(
                 cluster.ask(DataApi::dataStreams),
                 cluster.ask(DataApi::aliases),
                 cluster.ask(api -> unlessHidden(api.capacity(), place)),
-                cluster.ask(api -> unlessHidden(api.features(), place)));
+                cluster.ask(api -> unlessHidden(api.features(), place)), mounted);
     }
 
     /**

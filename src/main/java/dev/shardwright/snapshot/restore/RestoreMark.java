@@ -47,8 +47,7 @@ record RestoreMark(
 
     /** Drills and Migrations create many Restores, and each of them only once. */
     static boolean isNeeded(Restore restore) {
-        return restore.purpose() == RestorePurpose.RECOVERY
-                || restore.getMetadata().getOwnerReferences().stream()
+        return RestorePolicy.of(restore).isAttempt() || restore.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
     }
 
@@ -72,9 +71,12 @@ record RestoreMark(
 
     /** The next attempt of a recovery needs the record of one that has failed. */
     RestoreMark forNextAttempt(Restore restore, RestoreRecord last) {
-        return restore.purpose() == RestorePurpose.RECOVERY && !succeeded
-                ? new RestoreMark(snapshot, startedAt, false, last.withMarks(null), allIndices, hiddenData)
-                : this;
+        return RestorePolicy.of(restore).isAttempt() && !succeeded ? failedWith(last.withMarks(null)) : this;
+    }
+
+    /** @param left null if nothing is left in the cluster */
+    RestoreMark failedWith(RestoreRecord left) {
+        return new RestoreMark(snapshot, startedAt, false, left, allIndices, hiddenData);
     }
 
     /** The mark of this Restore among those of its cluster. */

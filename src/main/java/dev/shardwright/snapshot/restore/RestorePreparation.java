@@ -37,11 +37,6 @@ import java.util.TreeSet;
 /** The steps before a restore changes anything: it chooses the snapshot, and checks whether it can be restored. */
 record RestorePreparation(
         WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters) {
-    /** The only node that may hold an index can be restarted during the check. */
-    private static final Duration NODE_STARTS = Duration.ofMinutes(2);
-
-    private static final Duration PAUSE = Duration.ofSeconds(5);
-
     /** Another snapshot may not have these obstacles. */
     private static final Set<SnapshotReason> OF_THE_SNAPSHOT = Set.of(
             SnapshotReason.SnapshotMissing,
@@ -66,25 +61,9 @@ record RestorePreparation(
             if (run.resource().getStatus() == null || run.resource().getStatus().step() != Step.Checking) {
                 run.write(report(place).checking());
             }
-            if (run.resource().purpose() == RestorePurpose.RECOVERY) {
-                if (!references.isAwaited(run.resource())) {
-                    throw new FailedException(
-                            SnapshotReason.PutBack,
-                            "its cluster no longer waits for this Restore. Nothing was restored. Delete it");
-                }
-                new FailedRecoveries(cluster(place), run.resource()).remove(place);
-            }
-            RestoreFacts facts = RestoreFacts.of(cluster(place), place);
-            PreflightCheck.Result result = runPreflight(place, facts);
-            Instant end = run.now().plus(NODE_STARTS);
-            while (result.lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
-                Obstacle why = result.obstacles().getFirst();
-                run.write(report(place).waiting(why.reason(), why.message()));
-                run.sleep(PAUSE);
-                facts = RestoreFacts.of(cluster(place), place);
-                result = runPreflight(place, facts);
-            }
-            result = withHint(withTrust(withRoom(result, facts), facts));
+            RestoreRun.Checked prepared = policy().prepare(RestoreRun.of(run, references, clusters, place));
+            RestoreFacts facts = prepared.facts();
+            PreflightCheck.Result result = withHint(withTrust(prepared.result(), facts));
             RestoreStatus checked =
                     spec().dryRun() ? report(place).checked(result, true) : unlessRepeated(result, facts);
             run.write(checked.toBuilder()
@@ -104,42 +83,11 @@ record RestorePreparation(
 
     /** The status after the check, which depends on whether this Restore has run before. */
     private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
-        RestoreRecord record = result.obstacles().isEmpty() ? withTuning(result.record(), facts) : result.record();
+        RestoreRecord record = result.record();
         RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
-        RestoreRecord next = spec().includeGlobalState() ? record.withMarks(rule.marks()) : record;
+        RestoreRecord next = policy().request(run.resource(), record).globalState() ? record.withMarks(rule.marks()) : record;
         return rule.refusal().map(report(record.place())::notRepeated).orElseGet(() -> report(record.place())
                 .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
-    }
-
-    /** A managed service may hide its settings. They are needed only to change them. */
-    private RestoreRecord withTuning(RestoreRecord record, RestoreFacts facts) {
-        if (TestCopies.areMadeBy(run.resource())) {
-            return record;
-        }
-        TargetCluster cluster = cluster(record.place());
-
-        boolean isOwn = record.place().clusterRef() != null;
-        return (isOwn || spec().maxBytesPerSec() != null
-                        ? Optional.of(cluster.require(DataApi::storedSettings))
-                        : cluster.attempt(DataApi::storedSettings))
-                .map(stored -> ClusterTuning.of(
-                        run.resource(),
-                        stored,
-                        references.configuredRate(run.resource(), record.place()),
-                        isOwn && facts.hasNoUserData()))
-                .map(tuning ->
-                        record.with(record.coverage().toBuilder().tuning(tuning).build()))
-                .orElse(record);
-    }
-
-    private PreflightCheck.Result runPreflight(SnapshotLocation place, RestoreFacts facts) {
-        return PreflightCheck.of(
-                spec(),
-                place,
-                facts,
-                references.counts(run.resource(), place.snapshot()),
-                () -> references.pods(run.resource(), place),
-                MountCheck.Repositories.of(cluster(place)));
     }
 
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
@@ -149,25 +97,10 @@ record RestorePreparation(
                 : Optional.empty();
     }
 
-    private PreflightCheck.Result withRoom(PreflightCheck.Result result, RestoreFacts facts) {
-        if (!TestCopies.areMadeBy(run.resource()) || !result.obstacles().isEmpty()) {
-            return result;
-        }
-        SnapshotLocation place = result.record().place();
-        Map<String, Long> sizes = cluster(place).require(api -> api.indexSizes(place.repository(), place.snapshot()));
-        return CopyRoomRule.obstacle(
-                        result.record().targets().keySet(),
-                        sizes,
-                        facts,
-                        references.counts(run.resource(), place.snapshot()))
-                .map(obstacle -> result.with(List.of(obstacle), List.of()))
-                .orElse(result);
-    }
-
-    /** An index is lost if the restore over it fails. The indices that a Migration overwrites are copies. */
+    /** An index is lost if the restore over it fails.  */
     private PreflightCheck.Result withTrust(PreflightCheck.Result result, RestoreFacts facts) {
         Set<String> replaced = new TreeSet<>(result.record().inTheWay().keySet());
-        boolean risksData = !replaced.isEmpty() && run.resource().purpose() != RestorePurpose.MIGRATION;
+        boolean risksData = !replaced.isEmpty() && !policy().overwritesCopies();
         SnapshotRepository repository = repository();
         Optional<Doubt> known =
                 risksData ? new DoubtMarks(cluster(result.record().place())).about(repository) : Doubt.in(repository);
@@ -240,5 +173,9 @@ record RestorePreparation(
 
     private RestoreSpec spec() {
         return run.resource().getSpec();
+    }
+
+    private RestorePolicy policy() {
+        return RestorePolicy.of(run.resource());
     }
 }

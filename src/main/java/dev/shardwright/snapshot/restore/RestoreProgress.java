@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import java.util.TreeSet;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
@@ -39,18 +40,18 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     /** At the start many shards wait, because a node restores only a few at a time. */
     private static final Set<String> PENDING_ALLOCATION = Set.of("no_attempt", "throttled", "fetching_shard_data");
 
-    /** Reads the current progress. The restore has failed if one of the indices was deleted. */
-    static RestoreProgress of(TargetCluster cluster, List<String> indices) {
-        List<IndexShards> shards = allOf(cluster.ask(api -> api.shardStates(indices)));
-        RestoreProgress progress = new RestoreProgress(shards, List.of());
-        return progress.isDone() ? progress : new RestoreProgress(shards, allOf(recoveries(cluster, indices)));
+    /** Reads the current progress of all indices of a restore. The restore has failed if one of them was deleted. */
+    static RestoreProgress of(TargetCluster cluster, RestoreRecord record) {
+        RestoreProgress progress = shardsOf(cluster, record);
+        return progress.isDone() || record.targets().isEmpty()
+                ? progress
+                : new RestoreProgress(progress.shards, allOf(recoveries(cluster, record.targetNames())));
     }
 
-    /** Reads the current progress of all indices of a restore, including the system indices. */
-    static RestoreProgress of(TargetCluster cluster, RestoreRecord record) {
-        RestoreProgress others = record.targets().isEmpty()
-                ? new RestoreProgress(List.of(), List.of())
-                : of(cluster, record.targetNames());
+    /** The same without the recoveries. It includes the system indices. */
+    static RestoreProgress shardsOf(TargetCluster cluster, RestoreRecord record) {
+        RestoreProgress others = new RestoreProgress(
+                record.targets().isEmpty() ? List.of() : allOf(cluster.ask(api -> api.shardStates(record.targetNames()))), List.of());
         List<String> system = record.coverage().system();
         if (system.isEmpty()) {
             return others;
@@ -63,7 +64,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                     SnapshotReason.RestoreFailed, "an index was deleted during the restore: " + ShortList.of(deleted));
         }
         return new RestoreProgress(
-                Stream.concat(others.shards.stream(), found.stream()).toList(), others.recoveries);
+                Stream.concat(others.shards.stream(), found.stream()).toList(), List.of());
     }
 
     /** A snapshot keeps the blocks of its indices. With a metadata block, Elasticsearch does not report recoveries. */
@@ -112,7 +113,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The same, also while other shards are being restored. */
     Optional<String> firstFailure() {
-        return damage().or(() -> givenUp(why -> true));
+        return damage().or(() -> givenUp(why -> true)).map(why -> "Elasticsearch could not restore " + ErrorText.steady(why));
     }
 
     /** Such a shard whose error counts against the snapshot. One that no node has tried says nothing about it. */
@@ -151,7 +152,23 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The indices of which a shard is not restored. */
     Set<String> unfinished() {
-        return primaries().filter(p -> !isActive(p.copy())).map(Primary::index).collect(Collectors.toSet());
+        return indices(copy -> !isActive(copy));
+    }
+
+    /** The indices of which Elasticsearch still restores a shard, or will. */
+    Set<String> copying() {
+        return indices(copy -> !isActive(copy) && copy.source().isPresent()
+                && (copy.state() == ShardCopy.State.INITIALIZING || copy.unassigned().filter(why -> why.allocation().equals(GIVEN_UP)).isEmpty()));
+    }
+
+    /** The indices with a shard that no node was allowed to try. While a node is away, that says nothing about their settings. */
+    Set<String> refused() {
+        boolean isNodeAway = !indices(copy -> !isActive(copy) && copy.unassigned().filter(why -> why.reason().startsWith("NODE_")).isPresent()).isEmpty();
+        return indices(copy -> !isNodeAway && isGivenUp(copy) && copy.unassigned().orElseThrow().reason().endsWith("_RESTORED"));
+    }
+
+    private Set<String> indices(Predicate<IndexShards.Copy> withPrimary) {
+        return primaries().filter(p -> withPrimary.test(p.copy())).map(Primary::index).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Optional<String> givenUp(Predicate<Unassigned> which) {
@@ -188,13 +205,14 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 .filter(ShardRecovery::primary)
                 .mapToLong(r -> r.bytes().total())
                 .sum();
-        long done = recoveries.stream()
-                .filter(ShardRecovery::primary)
-                .mapToLong(r -> r.bytes().reused() + r.bytes().recovered())
-                .sum();
+        
         boolean all = recoveries.stream().filter(ShardRecovery::primary).count()
                 >= primaries().count();
-        return total == 0 || !all ? Optional.empty() : Optional.of(new ByteProgress(total, done));
+        return total == 0 || !all ? Optional.empty() : Optional.of(new ByteProgress(total, bytesDone()));
+    }
+
+    long bytesDone() {
+        return recoveries.stream().filter(ShardRecovery::primary).mapToLong(r -> r.bytes().reused() + r.bytes().recovered()).sum();
     }
 
     private record Primary(String index, IndexShards.Copy copy) {}
@@ -228,8 +246,6 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
         boolean isExplained = !why.details().isEmpty() && !why.details().startsWith(ORIGIN);
         return isExplained
                 ? why.details()
-                : "it cannot be allocated to any node (" + why.allocation() + "). If its settings"
-                        + " index.routing.allocation.* require nodes that this cluster does not have, delete the index"
-                        + " and restore it again with these settings in spec.ignoreIndexSettings";
+                : "it cannot be allocated to any node (" + why.allocation() + ")";
     }
 }

@@ -1,5 +1,10 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.workflow.WaitingException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.External;
@@ -64,6 +69,10 @@ record RestoreRecord(
         this(place, names, targets, inTheWay, closing, missing, made, null, null);
     }
 
+    static RestoreRecord withoutIndices(SnapshotLocation place) {
+        return new RestoreRecord(place, List.of(), Map.of(), Map.of(), List.of(), null, null);
+    }
+
     RestoreRecord withMarks(Map<String, String> others) {
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others, more);
     }
@@ -78,6 +87,15 @@ record RestoreRecord(
 
     Optional<ClusterTuning> tuning() {
         return Optional.ofNullable(coverage().tuning());
+    }
+
+    Optional<RecoveryChanges> recovery() {
+        return Optional.ofNullable(coverage().recovery());
+    }
+
+    /** Whether the restore has created this index, also if its content was restored again since. */
+    boolean hasMade(IndexDetails index) {
+        return made.containsKey(index.name()) && made.get(index.name()).is().uuid().equals(index.uuid());
     }
 
     RestoreRecord with(Coverage other) {
@@ -145,6 +163,19 @@ record RestoreRecord(
                 .forEach(key -> changes.addFirst("the transient setting " + key + " should be null")));
         tuning().filter(ClusterTuning::pausesPolicies).ifPresent(tuning -> changes.addFirst("ILM may be stopped"));
         return "these changes were not set back: " + ShortText.of(ShortList.of(changes), 4000);
+    }
+
+    /** @param then runs if the indices are as before, while the cluster is still tuned */
+    void setBack(TargetCluster cluster, Runnable then) {
+        Optional<ErrorResponse> refusal = undo().apply(cluster);
+        if (refusal.isEmpty()) {
+            then.run();
+        }
+        tuning().ifPresent(tuning -> tuning.undo(cluster));
+        if (refusal.isPresent()) {
+            throw new WaitingException(
+                    ConnectionReason.Refused, "the index settings could not be set back: " + ErrorText.of(refusal.get()));
+        }
     }
 
     /** The change that sets all settings back, and opens indices that were closed but not overwritten. */

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
@@ -144,9 +145,10 @@ final class RestoreReport {
     /** Elasticsearch is restoring the shards. */
     RestoreStatus copying(RestoreProgress copying, Optional<ClusterTuning> tuning) {
         ShardProgress shards = copying.shardProgress();
-        int percent = Math.max(
+        ByteProgress bytes = copying.byteProgress().or(() -> estimate(copying)).orElse(null);
+ int percent = Math.max(
                 Optional.ofNullable(before.percent()).orElse(0),
-                Progress.percent(shards, copying.byteProgress().orElse(null)));
+                Progress.percent(shards, bytes));
         Optional<Duration> elapsed = Timestamps.parse(before.startedAt()).map(start -> Duration.between(start, now));
         String left = elapsed.flatMap(time -> Progress.timeLeft(time, percent)).orElse(null);
         long copied = copying.recoveries().stream()
@@ -163,9 +165,19 @@ final class RestoreReport {
                         .orElse(null))
                 .percent(percent)
                 .shards(shards)
-                .bytes(copying.byteProgress().orElse(before.bytes()))
+                .bytes(bytes == null ? before.bytes() : bytes)
                 .eta(left);
         return with(progress, UNKNOWN, SnapshotReason.Restoring, "Elasticsearch is restoring the shards");
+    }
+
+    /** The sizes in the repository stand in for those of system indices, and of shards that have not begun. */
+    private Optional<ByteProgress> estimate(RestoreProgress copying) {
+        long done = Math.max(copying.bytesDone(), before.bytes() == null ? 0 : before.bytes().done());
+        return Optional.ofNullable(before.preflight())
+                .filter(preflight -> preflight.indices() > 0)
+                .map(Preflight::bytes)
+                .filter(total -> total > 0)
+                .map(total -> new ByteProgress(total, Math.min(done, total)));
     }
 
     /** All primary shards are restored. */
@@ -188,7 +200,7 @@ final class RestoreReport {
                 at(Step.PuttingBack).verification(result),
                 UNKNOWN,
                 SnapshotReason.PuttingBack,
-                TestCopies.areMadeBy(resource) ? "deleting the restored copies" : "setting the index settings back");
+                RestorePolicy.of(resource).deletesIndices() ? "deleting the restored copies" : "setting the index settings back");
     }
 
     /** The documents do not match or could not be compared, and the settings are being set back. */
@@ -205,7 +217,8 @@ final class RestoreReport {
         String duration = Timestamps.parse(before.startedAt())
                 .map(start -> Progress.format(Duration.between(start, now)))
                 .orElse(null);
-        RestoreStatusBuilder ended = end().duration(duration);
+        RestoreStatusBuilder ended = end().duration(duration)
+                .overridden(record.recovery().stream().flatMap(changes -> changes.overridden().stream()).limit(1000).toList());
         if (failed().isPresent()) {
             return with(ended, failed().get());
         }
@@ -216,7 +229,7 @@ final class RestoreReport {
                     SnapshotReason.NotVerified,
                     "restored " + record.targets().size()
                             + " indices. The documents were not compared, because "
-                            + (resource.purpose() == RestorePurpose.RECOVERY
+                            + (RestorePolicy.of(resource).isAttempt()
                                     ? "the snapshot does not carry their numbers"
                                     : "spec.verification is None")
                             + remarks(record, expected));
@@ -266,7 +279,8 @@ final class RestoreReport {
         return ". From snapshot " + record.place().snapshot()
                 + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
                 + (record.targets().isEmpty() ? "" : ": " + ShortList.of(record.targetNames(), LISTED))
-                + (before.choice() == null ? "" : ". " + before.choice())
+                + record.recovery().map(RecoveryChanges::describe).orElse("")
+ + (before.choice() == null ? "" : ". " + before.choice())
                 + (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
                 + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
                 + (coverage.lifecycles().isEmpty()

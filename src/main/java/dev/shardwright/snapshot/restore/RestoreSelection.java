@@ -240,8 +240,7 @@ final class RestoreSelection {
     }
 
     private boolean isMounted(String index) {
-        return counts.map(c -> c.indices().get(index))
-                .flatMap(IndexCount::mount)
+        return facts.mounted().contains(index) || counts.map(c -> c.indices().get(index)).flatMap(IndexCount::mount)
                 .isPresent();
     }
 
@@ -270,11 +269,7 @@ final class RestoreSelection {
     }
 
     Coverage coverage() {
-        List<String> system = Features.of(spec).stream()
-                .flatMap(feature -> snapshot.indicesByFeature().getOrDefault(feature, List.of()).stream())
-                .distinct()
-                .sorted()
-                .toList();
+        List<String> system = Features.systemIndices(spec, snapshot);
         Map<String, String> before = new TreeMap<>();
         if (!Features.of(spec).isEmpty()) {
             facts.indices().stream()

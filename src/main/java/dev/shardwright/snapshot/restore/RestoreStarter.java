@@ -27,18 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Starts a restore in Elasticsearch once. Only the cluster shows whether it has started.
- *
- * @param save writes another record to the status
- * @param refused is called when Elasticsearch refuses to start the restore
- */
-record RestoreStarter(
-        TargetCluster cluster,
-        Restore restore,
-        RestoreRecord record,
-        Consumer<RestoreRecord> save,
-        Consumer<ErrorResponse> refused) {
+/** Starts a restore in Elasticsearch once. Only the cluster shows whether it has started. */
+record RestoreStarter(RestoreRun at, RestoreRecord record) {
     private static final Pattern SYSTEM_STREAM = Pattern.compile("requested system data stream \\[([^]]+)]");
 
     /** With these errors, Elasticsearch has changed nothing, and a later request may succeed. */
@@ -53,41 +43,40 @@ record RestoreStarter(
     /** Returns the record with the indices that the restore has created. */
     RestoreRecord start() {
         RestoreRecord started = record.names().isEmpty() ? startState() : startIndices();
-        return new RestoredState(cluster, restore, started).withSystemStreams();
+        return new RestoredState(at.cluster(), at.restore(), started).withSystemStreams();
     }
 
     /** The global state has no index that shows the start, so the mark is used. It must not be written again. */
     private RestoreRecord startState() {
-        RestoredState state = new RestoredState(cluster, restore, record);
+        RestoredState state = new RestoredState(at.cluster(), at.restore(), record);
         if (record.coverage().marked() ? !state.hasMark() : state.hasSystemIndices()) {
             return record.withRestored(Map.of());
         }
         if (!record.coverage().marked()) {
             writeMark();
-            if (spec().includeGlobalState() && state.hasMark()) {
+            if (wanted().globalState() && state.hasMark()) {
                 return continueWith(
                         record.with(record.coverage().toBuilder().marked(true).build()));
             }
         }
-        requireStarted(cluster.ask(this::send));
+        require(wanted());
         return record.withRestored(Map.of());
     }
 
     private RestoreRecord continueWith(RestoreRecord next) {
-        save.accept(next);
-        RestoreStarter starter = new RestoreStarter(cluster, restore, next, save, refused);
+        RestoreStarter starter = new RestoreStarter(at, at.save(next));
         return next.names().isEmpty() ? starter.startState() : starter.startIndices();
     }
 
     private void writeMark() {
-        RestoreMark.running(restore.getStatus(), record).write(restore, cluster);
+        RestoreMark.running(at.restore().getStatus(), record).write(at.restore(), at.cluster());
     }
 
     private RestoreRecord startIndices() {
         writeMark();
-        record.tuning().ifPresent(tuning -> tuning.apply(cluster));
+        record.tuning().ifPresent(tuning -> tuning.apply(at.cluster()));
         // Asked first, because an earlier request can still arrive. Features must not be restored twice.
-        boolean hasRun = new RestoredState(cluster, restore, record).showsRestoredSystemIndex();
+        boolean hasRun = new RestoredState(at.cluster(), at.restore(), record).showsRestoredSystemIndex();
         Seen seen = detect();
         if (hasRun) {
             return result(seen);
@@ -102,7 +91,7 @@ record RestoreStarter(
                         SnapshotReason.IndexReopened,
                         "an index that was closed for the restore is open again: closing it again");
             }
-            Outcome<Done> outcome = cluster.ask(this::request);
+            Outcome<Done> outcome = at.cluster().ask(this::request);
             Optional<String> system = systemStream(outcome);
             if (system.isPresent()) {
                 return continueWith(without(system.get()));
@@ -120,7 +109,7 @@ record RestoreStarter(
      * restore during the next one. If this Restore has not waited for an answer, the indices are those of another client.
      */
     private boolean hasEarlierRequestStarted() {
-        return restore.getStatus().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
+        return at.restore().getStatus().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
     }
 
     private static RestoreRecord result(Seen seen) {
@@ -152,12 +141,12 @@ record RestoreStarter(
     private record Seen(RestoreStart start, RestoreRecord record) {}
 
     private Seen detect() {
-        RestoredStreams streams = RestoredStreams.read(cluster, spec(), record);
+        RestoredStreams streams = RestoredStreams.read(at.cluster(), spec(), record);
         RestoreStart start = detect(streams.record());
         if (start instanceof RestoreStart.Started
                 && streams.found().size() < record.streams().size()) {
             // An earlier request may have arrived between the two answers.
-            streams = RestoredStreams.read(cluster, spec(), record);
+            streams = RestoredStreams.read(at.cluster(), spec(), record);
             start = detect(streams.record());
         }
         if (start instanceof RestoreStart.NotStarted && !streams.found().isEmpty()) {
@@ -178,7 +167,7 @@ record RestoreStarter(
                         Set.copyOf(expected.targets().values()),
                         record.inTheWay(),
                         TemporarySettings.of(spec().indexSettings()).keySet())
-                .detect(cluster);
+                .detect(at.cluster(), record.recovery().isPresent());
     }
 
     /** A snapshot does not show which of its data streams belong to features. Only this refusal does. */
@@ -214,22 +203,22 @@ record RestoreStarter(
     }
 
     private RestoreSpec spec() {
-        return restore.getSpec();
+        return at.restore().getSpec();
     }
 
     /** Closes the indices that will be overwritten, and no other indices with the same names. */
     private void close(Map<String, Identity> indices) {
-        for (IndexDetails index : cluster.require(api -> IndexList.of(api, indices::containsKey))) {
+        for (IndexDetails index : at.cluster().require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
-                requireAccepted(cluster.ask(api -> api.close(index.name())), "an index could not be closed: ", "");
+                requireAccepted(at.cluster().ask(api -> api.close(index.name())), "an index could not be closed: ", "");
             }
         }
     }
 
     private void requireStarted(Outcome<Done> outcome) {
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
-            refused.accept(why);
+            RestoreEvidence.of(at, record).refused(why);
         }
         requireAccepted(
                 outcome,
@@ -248,7 +237,7 @@ record RestoreStarter(
                         api, name -> possible.contains(name) || record.targets().containsValue(name)),
                 all -> {
                     requireNoNewIndex(all, possible);
-                    return send(api);
+                    return send(api, wanted());
                 });
     }
 
@@ -273,14 +262,19 @@ record RestoreStarter(
         }
     }
 
-    private Reply<Outcome<Done>> send(DataApi api) {
-        NewRestore wanted = NewRestore.of(spec(), record.names());
-        return api.startRestore(
-                record.place().repository(),
-                record.place().snapshot(),
-                TestCopies.areMadeBy(restore)
-                        ? wanted.asTestCopy(restore.getMetadata().getUid())
-                        : wanted);
+    private NewRestore wanted() {
+        return at.policy().request(at.restore(), record);
+    }
+
+    private Reply<Outcome<Done>> send(DataApi api, NewRestore wanted) {
+        return api.startRestore(record.place().repository(), record.place().snapshot(), wanted);
+    }
+
+    /** Sends a request whose repetition the caller prevents, or does not mind. */
+    void require(NewRestore wanted) {
+        if (!wanted.isEmpty()) {
+            requireStarted(at.cluster().ask(api -> send(api, wanted)));
+        }
     }
 
     private boolean isForeign(IndexDetails index) {

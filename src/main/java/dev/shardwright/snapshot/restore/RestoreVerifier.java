@@ -43,7 +43,7 @@ record RestoreVerifier(
             // A test begins again after an error, and so sees a shard that was lost meanwhile.
             found.put(
                     index.name(),
-                    TestCopies.areMadeBy(run.resource())
+                    RestorePolicy.of(run.resource()).deletesIndices()
                             ? cluster.ask(index::run)
                             : run.retry(() -> cluster.ask(index::run)));
         }

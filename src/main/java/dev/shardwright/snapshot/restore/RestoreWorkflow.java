@@ -44,11 +44,6 @@ import java.util.TreeSet;
  * of what is restored and what must be set back. After a restart, the workflow continues with the step in the status.
  */
 final class RestoreWorkflow implements Workflow<RestoreStatus> {
-    private static final Duration REPLICAS_START = Duration.ofSeconds(3);
-
-    /** A recovery waits this long for a node that may have a complete shard, and then starts again. */
-    private static final Duration NODE_RETURNS = Duration.ofMinutes(2);
-
     private final WorkflowRun<Restore, RestoreStatus> run;
     private final RestoreReferences references;
     private final TargetClusters clusters;
@@ -85,20 +80,20 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 record = start(record);
             }
             if (isBefore(Step.Verifying)) {
-                record = disableLifecycles(record);
-                waitForShards(record);
+                record = waitForShards(disableLifecycles(record));
             }
             if (isBefore(Step.PuttingBack)) {
                 verify(record);
             }
         } catch (FailedException e) {
             run.write(report(record).failing(e.reason(), e.getMessage()));
-        }
-        undoChanges(record);
-        RestoreStatus ended = report(record).ended(record, counts(record));
+ record = record();
+ }
+ at(record).policy().finish(at(record), record, !report(record).hasFailed());
+        RestoreStatus ended = report(record).ended(record, at(record).counts());
         RestoreMark.ended(spec(), ended)
                 .forNextAttempt(run.resource(), record)
-                .write(run.resource(), cluster(record.place()));
+                .write(run.resource(), at(record).cluster());
         run.write(ended);
     }
 
@@ -107,13 +102,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      * they are changed.
      */
     private RestoreRecord start(RestoreRecord record) {
-        RestoreRecord found = new RestoreStarter(
-                        cluster(record.place()),
-                        run.resource(),
-                        record,
-                        next -> run.write(report(record).recorded(next)),
-                        evidence(record)::refused)
-                .start();
+        RestoreRecord found = new RestoreStarter(at(record), record).start();
         RestoreRecord started = record.made() == null ? withExcuses(found, record) : record;
         run.write(report(record).restoring(started));
         return started;
@@ -127,7 +116,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         if (!started.coverage().carried().isEmpty()) {
             added.forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED));
         } else if (!added.isEmpty() && spec().compareWith() == null) {
-            counts(started).ifPresent(counts -> added.stream()
+            at(started).counts().ifPresent(counts -> added.stream()
                     .filter(index -> !counts.indices().containsKey(index))
                     .forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED)));
         }
@@ -135,14 +124,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     private RestoreRecord disableLifecycles(RestoreRecord record) {
-        RestoreRecord next = RestoredStreams.disableLifecycles(cluster(record.place()), record);
-        if (!next.equals(record)) {
-            run.write(report(record).recorded(next));
-        }
-        return next;
+        RestoreRecord next = RestoredStreams.disableLifecycles(at(record).cluster(), record);
+        return next.equals(record) ? record : at(record).save(next);
     }
 
-    private void waitForShards(RestoreRecord record) {
+    private RestoreRecord waitForShards(RestoreRecord recorded) {
+ RestoreRecord record = recorded;
+ RestoreRun at = at(record);
         if (record.made() == null) {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
@@ -151,24 +139,35 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         // A restore of the global state has replaced all marks.
         Copies.of(record.marks()).forEach((name, text) -> {
             if (!name.equals(RestoreMark.name(run.resource()))) {
-                new Marks(cluster(record.place())).write(name, text);
+                new Marks(at.cluster()).write(name, text);
             }
         });
-        RestoreMark.running(status(), record).write(run.resource(), cluster(record.place()));
+        RestoreMark.running(status(), record).write(run.resource(), at.cluster());
+ RestoreProgress progress;
+        do {
+            record = at.policy().adjust(at, record);
+            progress = copy(record);
+        } while (!progress.isDone());
+        run.write(report(record).verifying(progress));
+        return record;
+    }
+
+    /** Waits until all shards are restored, or the policy has something to do. */
+    private RestoreProgress copy(RestoreRecord record) {
+        RestoreRun at = at(record);
         // The status can be outdated: if the restore has ended, the settings were already set back.
-        if (!RestoreProgress.of(cluster(record.place()), record).isDone()) {
-            // Before 8.7, the global state includes whether ILM runs.
-            record.tuning().ifPresent(tuning -> tuning.apply(cluster(record.place())));
+        if (!RestoreProgress.shardsOf(at.cluster(), record).isDone()) {
+            record.tuning().ifPresent(tuning -> tuning.apply(at.cluster()));
             record.speedUp(TemporarySettings.of(spec().indexSettings()))
-                    .apply(cluster(record.place())); // if the cluster refuses them, the restore only takes longer
+                    .apply(at.cluster()); // if the cluster refuses them, the restore only takes longer
         }
         RestoreProgress progress = progress(record);
-        while (!progress.isDone()) {
+        while (!progress.isDone() && !at.policy().mayHelp(progress, record)) {
             run.progress(report(record).copying(progress, record.tuning()));
-            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
+            at.pause();
             progress = progress(record);
         }
-        run.write(report(record).verifying(progress));
+        return progress;
     }
 
     /** Counts the documents and compares them with the expected numbers. */
@@ -185,7 +184,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                     progress.allocationProblem().orElse("a primary shard is not started yet"));
         }
         Comparison comparison =
-                new RestoreVerifier(run, references, clusters, cluster(record.place()), record).compare(progress);
+                new RestoreVerifier(run, references, clusters, at(record).cluster(), record).compare(progress);
         evidence(record).compared(comparison);
         List<Mismatch> all = comparison.forFile();
         boolean stored = !all.isEmpty() && objects.write(run.resource(), MismatchFile.of(run.resource(), all));
@@ -196,104 +195,23 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                         : report(record).differing(result, comparison.reason(), comparison.describe()));
     }
 
-    /** Sets settings back, and opens indices that were closed but not overwritten. */
-    private void undoChanges(RestoreRecord record) {
-        if (TestCopies.areMadeBy(run.resource())) {
-            new CopyRemoval(cluster(record.place()), run.resource(), record).run();
-            return;
-        }
-        Optional<ErrorResponse> refusal = record.undo().apply(cluster(record.place()));
-        if (refusal.isEmpty()) {
-            waitForReplicas(record);
-        }
-        record.tuning().ifPresent(tuning -> tuning.undo(cluster(record.place())));
-        if (refusal.isPresent()) {
-            throw new WaitingException(
-                    ConnectionReason.Refused,
-                    "the index settings could not be set back: " + ErrorText.of(refusal.get()));
-        }
-    }
-
-    /**
-     * Replicas are copied at the same rate. An overwrite does not wait for them, because a cutover blocks writes meanwhile.
-     * A replica does not show whether a node will take it, so the wait ends when none has been copied for a moment.
-     */
-    private void waitForReplicas(RestoreRecord record) {
-        if (record.tuning().filter(ClusterTuning::changesRate).isEmpty()
-                || record.targets().isEmpty()
-                || !record.inTheWay().isEmpty()
-                || report(record).hasFailed()) {
-            return;
-        }
-        Instant end = run.now().plus(REPLICAS_START);
-        while (cluster(record.place()).ask(api -> api.shardStates(record.targetNames()))
-                instanceof Outcome.Accepted<List<IndexShards>>(var shards)) {
-            List<ShardCopy.State> open = shards.stream()
-                    .flatMap(index -> index.copies().stream())
-                    .map(IndexShards.Copy::state)
-                    .filter(state -> state == ShardCopy.State.INITIALIZING || state == ShardCopy.State.UNASSIGNED)
-                    .toList();
-            if (open.contains(ShardCopy.State.INITIALIZING)) {
-                end = run.now().plus(REPLICAS_START);
-                run.progress(
-                        report(record).waiting(SnapshotReason.Restoring, "copying replicas: " + open.size() + " left"));
-            } else if (open.isEmpty() || run.now().isAfter(end)) {
-                return;
-            }
-            run.sleep(Progress.pollInterval(status().startedAt(), run.now()));
-        }
-    }
-
     /**
      * Reads the progress. The restore has failed if an index was deleted, or if Elasticsearch no longer tries to
      * restore a shard.
      */
     private RestoreProgress progress(RestoreRecord record) {
-        RestoreProgress progress = RestoreProgress.of(cluster(record.place()), record);
+        RestoreProgress progress = RestoreProgress.of(at(record).cluster(), record);
         Optional<String> damage = progress.damage();
         if (damage.isPresent() && !isDamageRecorded) {
             evidence(record).unreadable(progress.unfinished(), damage.get());
             isDamageRecorded = true;
         }
-        // A failed shard makes the cluster red, so a test does not wait for the others.
-        Optional<String> failure = TestCopies.areMadeBy(run.resource()) ? progress.firstFailure() : progress.failure();
+        nodeMissingSince = progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();
+        Optional<String> failure = at(record).policy().failure(progress, record, Duration.between(nodeMissingSince.orElse(run.now()), run.now()));
         if (failure.isPresent()) {
-            throw new FailedException(
-                    SnapshotReason.RestoreFailed,
-                    "Elasticsearch could not restore " + ErrorText.steady(failure.get())
-                            + (TestCopies.areMadeBy(run.resource())
-                                            || run.resource().purpose() == RestorePurpose.RECOVERY
-                                    ? ""
-                                    : consequences(progress, record)));
-        }
-        nodeMissingSince =
-                progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();
-        if (run.resource().purpose() == RestorePurpose.RECOVERY
-                && nodeMissingSince
-                        .filter(since -> run.now().isAfter(since.plus(NODE_RETURNS)))
-                        .isPresent()) {
-            throw new FailedException(
-                    SnapshotReason.RestoreFailed,
-                    "the restore was interrupted, and no node has all of "
-                            + ShortList.of(new TreeSet<>(progress.unfinished())));
-        }
-        Optional<String> setback = progress.setback();
-        if (setback.isPresent() && TestCopies.areMadeBy(run.resource())) {
-            throw new FailedException(
-                    SnapshotReason.RestoreFailed,
-                    "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
-                            + " snapshot: " + ErrorText.steady(setback.get()));
+            throw new FailedException(SnapshotReason.RestoreFailed, failure.get());
         }
         return progress;
-    }
-
-    private static String consequences(RestoreProgress progress, RestoreRecord record) {
-        boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
-        return ". The cluster is red, and its snapshots fail, until you delete these indices: "
-                + ShortList.of(new TreeSet<>(progress.unfinished()))
-                + (hasOverwritten
-                        ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
-                        : "");
     }
 
     @Override
@@ -312,24 +230,20 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                                 + " and are closed. Then delete this Restore"));
     }
 
-    private Optional<Counts> counts(RestoreRecord record) {
-        return references.counts(run.resource(), record.place().snapshot());
-    }
-
     private boolean isBefore(Step step) {
         return status().step() == null || status().step().compareTo(step) < 0;
     }
 
-    private TargetCluster cluster(SnapshotLocation place) {
-        return clusters.at(() -> references.cluster(run.resource(), place), run::check);
+    private RestoreRun at(RestoreRecord record) {
+        return RestoreRun.of(run, references, clusters, record.place());
     }
 
     private RestoreReport report(RestoreRecord record) {
-        return new RestoreReport(run.resource(), record.place(), run.now());
+        return at(record).report();
     }
 
     private RestoreEvidence evidence(RestoreRecord record) {
-        return new RestoreEvidence(run, references, cluster(record.place()), record);
+        return RestoreEvidence.of(at(record), record);
     }
 
     private RestoreSpec spec() {

@@ -46,7 +46,7 @@ class CopyRoomRuleTest {
                         List.of(),
                         List.of(),
                         Optional.of(capacity),
-                        Optional.of(features)),
+                        Optional.of(features), Set.of()),
                 Optional.of(new Counts("s", List.of(), Map.of("logs", count))));
     }
 

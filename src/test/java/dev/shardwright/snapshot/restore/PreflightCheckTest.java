@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
@@ -55,7 +56,7 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 Optional.ofNullable(capacity),
-                facts.features());
+                facts.features(), Set.of());
     }
 
     private static RestoreFacts with(RestoreFacts facts, List<DataStreamInfo> streams, List<AliasInfo> aliases) {
@@ -68,7 +69,7 @@ class PreflightCheckTest {
                 streams,
                 aliases,
                 facts.capacity(),
-                facts.features());
+                facts.features(), Set.of());
     }
 
     private static RestoreFacts withServer(
@@ -82,7 +83,7 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 facts.capacity(),
-                facts.features());
+                facts.features(), Set.of());
     }
 
     private static RestoreFacts taken(SnapshotInfo.State state, String version) {
@@ -505,7 +506,7 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 facts.capacity(),
-                Optional.empty());
+                Optional.empty(), Set.of());
     }
 
     @Test

@@ -121,9 +121,13 @@ class RestoreFromBucketTest {
             }
             if (isDeleted) {
                 assertThat(world.delete()).isTrue();
-            } else {
-                world.endsWith("Verified");
+                assertThat(world.cluster.transientSettings).doesNotContainKey(RecoveryRate.SETTING);
+                world.cluster.mayChange = () -> true;
+                asRecovery(world, 1);
             }
+            assertThat(world.restore()).isTrue();
+            assertThat(world.succeeded().getStatus()).as(world.succeeded().getMessage()).isEqualTo("True");
+            assertThat(world.cluster.violations).isEmpty();
             assertThat(world.cluster.transientSettings)
                     .as("after %d requests", requests)
                     .isEmpty();

@@ -107,12 +107,16 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
 
     /** Runs the workflow; false when it was stopped before its end. */
     final boolean restore() {
-        OwnObjects own = new OwnObjects(kubernetes);
-        boolean hasFinished = run(run -> new RestoreWorkflow(run, this, clusters(), own));
+        boolean hasFinished = restoreUnchecked();
         if (hasFinished && !cluster.created.isEmpty()) {
             checkEveryNewIndexIsReported();
         }
         return hasFinished;
+    }
+
+    /** The same for a Restore that may send several requests to restore. */
+    final boolean restoreUnchecked() {
+        return run(run -> new RestoreWorkflow(run, this, clusters(), new OwnObjects(kubernetes)));
     }
 
     /** The indices that are new in the cluster are exactly those that were verified or listed with a reason. */

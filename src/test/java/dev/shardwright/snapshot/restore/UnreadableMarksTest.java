@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,27 +24,25 @@ class UnreadableMarksTest {
     private final RestoreRecord record = RestoreFixtures.preparing(Map.of());
 
     private RepeatRule earlier(Restore restore) {
-        return EarlierRestore.read(restore, cluster, record, RestoreFacts.of(cluster, record.place()));
+        return EarlierRestore.read(restore, cluster, record, RestoreFacts.of(cluster, record.place(), Set.of()));
     }
 
     @ParameterizedTest
     @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
     void recoveryWaitsOnlyForTheMarksOfRecoveries(String junk) {
-        Restore recovery = Serialization.unmarshal("""
-                metadata:
-                  name: es-recovery-0123456789-2
-                  uid: u
-                  ownerReferences: [{apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, name: es, controller: true}]
-                spec: {clusterRef: {name: es}, snapshot: s, includeGlobalState: true}
-                """, Restore.class);
-        world.cluster.marks.put("restore-other", junk);
-        assertThat(earlier(recovery).refusal()).isEmpty();
+        RestoreWorld recovery = new RestoreWorld(new CheckedCluster(), "clusterRef: {name: es}");
+        recovery.storeTwoIndices();
+        RestoreFromBucketTest.asRecovery(recovery, 2);
+        recovery.cluster.marks.put("restore-other", junk);
+        recovery.cluster.marks.put(StoredSamples.text("restore.name.recovery"), junk);
+        recovery.stopAfter(30);
+        assertThat(recovery.restore()).isFalse();
+        assertThat(recovery.succeeded().getMessage())
+                .contains("DELETE /_component_template/shardwright-restore-es-recovery-0123456789-1-");
 
-        world.cluster.marks.put(StoredSamples.text("restore.name.recovery"), junk);
-
-        assertThatThrownBy(() -> earlier(recovery))
-                .isInstanceOf(WaitingException.class)
-                .hasMessageContaining("DELETE /_component_template/shardwright-restore-es-recovery-0123456789-1-");
+        recovery.cluster.marks.remove(StoredSamples.text("restore.name.recovery"));
+        recovery.stopAfter(3600);
+        recovery.endsWith("Verified");
     }
 
     @ParameterizedTest

@@ -1,0 +1,58 @@
+package dev.shardwright.recovery;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import dev.shardwright.elasticsearch.data.DataApi;
+import java.util.HashSet;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.connection.TargetCluster;
+import java.util.TreeMap;
+
+/** The persistent settings that the global state of a lost cluster has brought. */
+public record LostSettings(TargetCluster cluster) {
+    /** Removes those that keep data out, and renews the pause. Returns a line for each setting that is removed or overridden. */
+    public List<String> override() {
+        List<String> lines = removeBlocking();
+        // Only a change makes Elasticsearch archive the settings that it does not know. It then refuses each further one.
+        cluster.ask(api -> api.putTransientSettings(Map.of(RecoveryPause.CLOSING, Optional.empty())));
+        lines.addAll(removeBlocking());
+        RecoveryPause.begin(cluster); // Before 8.7, the global state includes whether ILM runs.
+        persistent().forEach((key, value) -> RecoveryPause.value(key)
+                .filter(paused -> !paused.equals(value))
+                .ifPresent(paused -> lines.add(line(key, value, "only during the recovery"))));
+        return lines;
+    }
+
+    /** Removes what the {@link BlockingSettingsRule} finds, each setting once. */
+    public List<String> removeBlocking() {
+        BlockingSettingsRule rule = new BlockingSettingsRule(cluster.ask(DataApi::featuresOfNodes));
+        Set<String> removed = new HashSet<>();
+        List<String> lines = new ArrayList<>();
+        while (true) {
+            Map<String, String> found = rule.ofCluster(persistent());
+            if (!removed.addAll(found.keySet())) {
+                return lines;
+            }
+            cluster.require(api -> api.resetPersistentSettings(found.keySet()));
+            // Elasticsearch no longer knows whether the value of an archived setting is a secret.
+            found.forEach((key, value) -> lines.add(line(key, key.startsWith("archived.") ? "..." : value, "removed")));
+        }
+    }
+
+    /** An entry of status.overridden. */
+    public static String line(String key, String value, String how) {
+        return ShortText.of(key + ": " + value, 200) + " (" + how + ")";
+    }
+
+    private Map<String, String> persistent() {
+        Map<String, String> settings = new TreeMap<>();
+        cluster.require(DataApi::storedSettings).persistent().forEach((key, value) -> settings.put(
+                key, value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")) : value.asText()));
+        return settings;
+    }
+}

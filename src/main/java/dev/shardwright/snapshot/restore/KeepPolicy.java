@@ -1,0 +1,83 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.elasticsearch.data.DataApi;
+import java.time.Duration;
+import dev.shardwright.elasticsearch.cluster.IndexShards;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.api.snapshot.SnapshotReason;
+
+/** The restored indices stay, also after a failure: for users, Migrations, and drills of some indices in their own cluster. */
+record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements RestorePolicy {
+    private static final Duration REPLICAS_START = Duration.ofSeconds(3);
+
+    /** A managed service may hide its settings. They are needed only to change them. */
+    @Override
+    public RestoreRun.Checked prepare(RestoreRun at) {
+        RestoreRun.Checked checked = at.checkWithAllNodes();
+        if (!checked.hasPassed() || at.spec().dryRun()) {
+            return checked;
+        }
+        boolean isOwn = at.place().clusterRef() != null;
+        return (isOwn || at.spec().maxBytesPerSec() != null
+                        ? Optional.of(at.cluster().require(DataApi::storedSettings))
+                        : at.cluster().attempt(DataApi::storedSettings))
+                .map(stored -> ClusterTuning.of(at, stored, isOwn && checked.facts().hasNoUserData()))
+                .map(tuning -> checked.with(coverage -> coverage.tuning(tuning)))
+                .orElse(checked);
+    }
+
+    @Override
+    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+        boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
+        return progress.failure().map(why -> why
+                + (progress.refused().isEmpty() ? "" : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
+                        + " have, delete the index and restore it again with these settings in spec.ignoreIndexSettings")
+                + ". The cluster is red, and its snapshots fail, until you delete these indices: "
+                + ShortList.of(progress.unfinished())
+                + (hasOverwritten
+                        ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
+                        : ""));
+    }
+
+    @Override
+    public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
+        record.setBack(at.cluster(), () -> {
+            if (hasSucceeded) {
+                waitForReplicas(at, record);
+            }
+        });
+    }
+
+    /**
+     * Replicas are copied at the same rate. An overwrite does not wait for them, because a cutover blocks writes meanwhile.
+     * A replica does not show whether a node will take it, so the wait ends when none has been copied for a moment.
+     */
+    private static void waitForReplicas(RestoreRun at, RestoreRecord record) {
+        if (record.tuning().filter(ClusterTuning::changesRate).isEmpty()
+                || record.targets().isEmpty()
+                || !record.inTheWay().isEmpty()) {
+            return;
+        }
+        Instant end = at.run().now().plus(REPLICAS_START);
+        while (at.cluster().ask(api -> api.shardStates(record.targetNames()))
+                instanceof Outcome.Accepted<List<IndexShards>>(var shards)) {
+            List<ShardCopy.State> open = shards.stream()
+                    .flatMap(index -> index.copies().stream())
+                    .map(IndexShards.Copy::state)
+                    .filter(state -> state == ShardCopy.State.INITIALIZING || state == ShardCopy.State.UNASSIGNED)
+                    .toList();
+            if (open.contains(ShardCopy.State.INITIALIZING)) {
+                end = at.run().now().plus(REPLICAS_START);
+                at.run().progress(at.report().waiting(SnapshotReason.Restoring, "copying replicas: " + open.size() + " left"));
+            } else if (open.isEmpty() || at.run().now().isAfter(end)) {
+                return;
+            }
+            at.pause();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.shardwright.snapshot.restore;
+
+import java.util.Collections;
+import java.util.stream.Collectors;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import java.util.HashSet;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The indices that a failed attempt of a recovery has left, and that the next one deletes. It has no side effects. */
+final class LeftoverRule {
+    /** A rollover adds one to the number at the end, and can change a date before it. */
+    private static final Pattern NUMBERED = Pattern.compile("(.+?)(?:-[0-9.-]+)?-([0-9]{1,9})");
+
+    private LeftoverRule() {}
+
+    /** Its indices, and what rollovers have added to them since. The cluster has served no client. */
+    static List<IndexDetails> of(RestoreRecord failed, List<IndexDetails> indices, List<DataStreamInfo> streams) {
+        Set<String> left = indices.stream().filter(index -> isMadeBy(failed, index)).map(IndexDetails::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        streams.stream().filter(stream -> !Collections.disjoint(left, stream.all())).forEach(stream -> left.addAll(stream.all()));
+        Set<String> successors = left.stream().flatMap(name -> position(name, 1).stream()).collect(Collectors.toCollection(HashSet::new));
+        for (String name : indices.stream().map(IndexDetails::name).sorted().toList()) {
+            if (name.matches(".+-0[0-9]{5}") && position(name, 0).filter(successors::contains).isPresent()) {
+                left.add(name);
+                position(name, 1).ifPresent(successors::add);
+            }
+        }
+        return indices.stream().filter(index -> left.contains(index.name())).toList();
+    }
+
+    /**
+     * An attempt can be deleted before it has recorded the UUIDs. Its check had found these names free, and each later attempt
+     * removes its record first. Releases up to fd610463 kept that record, so it proves nothing.
+     */
+    private static boolean isMadeBy(RestoreRecord failed, IndexDetails index) {
+        return failed.made() == null
+                ? failed.coverage().recovery() != null && failed.targets().containsKey(index.name())
+                : failed.hasMade(index);
+    }
+
+    private static Optional<String> position(String name, int later) {
+        return Optional.of(NUMBERED.matcher(name)).filter(Matcher::matches)
+                .map(parts -> parts.group(1) + " " + (Integer.parseInt(parts.group(2)) + later));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.recovery.BlockingSettingsRule;
+import java.util.stream.Collectors;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import java.util.List;
+import java.util.Map;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Overrides the index settings that keep a recovery from copying or counting an index. They cannot be read in a snapshot, but
+ * Elasticsearch refuses a shard at once. Its index is then restored again in place, while the others are copied.
+ */
+record RecoveredIndices(RestoreRun at) {
+    /** Each change is in the record before it is made. */
+    RestoreRecord adjust(RestoreRecord recorded) {
+        RestoredIndices requests = new RestoredIndices(at.cluster());
+        RestoreRecord record = recorded;
+        while (true) {
+            List<IndexDetails> indices = requests.read(record.targetNames()).stream().filter(record::hasMade).toList();
+            RestoreProgress shards = RestoreProgress.shardsOf(at.cluster(), record);
+            RestoreRecord next = withBlocks(withRemovals(record, indices, shards), indices);
+            record = next.equals(record) ? record : at.save(next);
+            RecoveryChanges changes = next.coverage().recovery();
+            for (IndexDetails index : indices) {
+                if (!blocksToLift(index, changes).isEmpty()) {
+                    // This fails if the status is outdated, and the blocks were set back already.
+                    at.run().write(at.report().waiting(SnapshotReason.Restoring, "lifting the blocks of indices until they are counted"));
+                    requests.unblock(index);
+                }
+            }
+            List<IndexDetails> pending = indices.stream().filter(index -> isPending(index, changes)).toList();
+            if (pending.isEmpty()) {
+                return record;
+            }
+            // An index cannot be closed while one of its shards is being restored.
+            Set<String> busy = shards.copying();
+            pending.stream()
+                    .filter(index -> !index.open() || !busy.contains(index.name()))
+                    .map(IndexDetails::name)
+                    .collect(Collectors.groupingBy(name -> changes.removedFrom(name).keySet()))
+                    .forEach((keys, names) -> restoreAgain(next, names, keys));
+            at.run().progress(at.report().waiting(SnapshotReason.Restoring, "restoring without the allocation settings that no node accepts: "
+                    + ShortList.of(pending.stream().map(IndexDetails::name).toList(), 3)));
+            at.pause();
+        }
+    }
+
+    private RestoreRecord withRemovals(RestoreRecord record, List<IndexDetails> indices, RestoreProgress shards) {
+        Set<String> unexplained = new TreeSet<>(shards.refused());
+        if (unexplained.isEmpty()) {
+            return record;
+        }
+        BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
+        RecoveryChanges changes = record.coverage().recovery();
+        for (IndexDetails index : indices) {
+            if (unexplained.contains(index.name())) {
+                changes = changes.without(index.name(), rule.ofRefused(index));
+            }
+            if (isPending(index, changes)) {
+                unexplained.remove(index.name());
+            }
+        }
+        if (!unexplained.isEmpty()) {
+            throw new FailedException(
+                    SnapshotReason.NoMatchingNode,
+                    "no node takes a shard of " + ShortList.of(unexplained, 3) + ". Check the free disk space, the roles and the config of the"
+                            + " node pools, and for a mounted index the license. GET /_cluster/allocation/explain has the cause");
+        }
+        return record.with(record.coverage().toBuilder().recovery(changes).build());
+    }
+
+    /** Adds the blocks to the settings that are set back. An index that was restored again has another history. */
+    private static RestoreRecord withBlocks(RestoreRecord record, List<IndexDetails> indices) {
+        Map<String, RestoreRecord.RestoredIndex> made = new TreeMap<>(record.made());
+        for (IndexDetails index : indices) {
+            Map<String, String> originals = new TreeMap<>(made.get(index.name()).originals());
+            blocksToLift(index, record.coverage().recovery())
+                    .forEach(block -> originals.put(block, "true"));
+            made.put(index.name(), new RestoreRecord.RestoredIndex(RestoreRecord.Identity.of(index), originals));
+        }
+        return record.withRestored(made);
+    }
+
+    /** A read-only index can be counted, but not closed. One of an old version must keep that block. */
+    private static List<String> blocksToLift(IndexDetails index, RecoveryChanges changes) {
+        List<String> blocks = RestoredIndices.blocks(index);
+        boolean mustClose = changes.removed().containsKey(index.name()) || changes.closed().contains(index.name());
+        return !mustClose && blocks.equals(List.of(RestoredIndices.READ_ONLY))  ? List.of() : blocks;
+    }
+
+    private static boolean isPending(IndexDetails index, RecoveryChanges changes) {
+        return changes.removedFrom(index.name()).keySet().stream().anyMatch(index.settings()::containsKey);
+    }
+
+    private void restoreAgain(RestoreRecord record, List<String> names, Set<String> keys) {
+        names.forEach(name -> at.cluster().require(api -> api.close(name)));
+        new RestoreStarter(at, record).require(NewRestore.of(at.spec(), names)
+                .withState(false, List.of()).without(RecoveryPolicy.OF_FULL_DISK).without(keys));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.shardwright.snapshot.restore;
+
+import java.time.Duration;
+import java.util.List;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import java.util.Optional;
+import dev.shardwright.recovery.RecoveryPause;
+import dev.shardwright.api.snapshot.Restore;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortList;
+
+/**
+ * One attempt of spec.restoreFrom. Its indices and the {@link RecoveryPause} stay after a failure, for the next attempt. One that
+ * a release up to fd610463 has begun has no {@link RecoveryChanges}, and ends as a plain restore.
+ *
+ * @param isIsolated whether it is the cluster of a drill
+ */
+record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
+    /** Elasticsearch sets and lifts this block by the disks that it has. */
+    static final Set<String> OF_FULL_DISK = Set.of("index.blocks.read_only_allow_delete");
+
+    @Override
+    public RestoreRun.Checked prepare(RestoreRun at) {
+        return new RecoveryPreparation(at, isIsolated).run();
+    }
+
+    @Override
+    public NewRestore request(Restore restore, RestoreRecord record) {
+        NewRestore all = RestorePolicy.super.request(restore, record).without(OF_FULL_DISK);
+        return record.recovery().isEmpty()
+                ? all
+                : all.withState(false, all.featureStates().stream().filter(name -> !name.equals(RecoveryPreparation.SYNONYMS)).toList());
+    }
+
+    @Override
+    public RestoreRecord adjust(RestoreRun at, RestoreRecord record) {
+        return record.recovery().isEmpty() ? record : new RecoveredIndices(at).adjust(record);
+    }
+
+    @Override
+    public boolean mayHelp(RestoreProgress progress, RestoreRecord record) {
+        return record.recovery().isPresent() && !progress.refused().isEmpty();
+    }
+
+    /** The next attempt copies everything again, so this one does not wait for the other shards. */
+    @Override
+    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+        if (interrupted.compareTo(NODE_RETURNS) > 0) {
+            return Optional.of("the restore was interrupted, and no node has all of " + ShortList.of(progress.unfinished()));
+        }
+        return mayHelp(progress, record) ? Optional.empty() : progress.firstFailure();
+    }
+
+    /** Clients do not wait for the replicas. */
+    @Override
+    public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
+        List<String> closed = record.recovery().map(RecoveryChanges::closed).orElse(List.of());
+        if (hasSucceeded && !closed.isEmpty()) {
+            new RestoredIndices(at.cluster()).read(closed).stream()
+                    .filter(index -> index.open() && record.hasMade(index))
+                    .forEach(index -> at.cluster().require(api -> api.close(index.name())));
+        }
+        record.setBack(at.cluster(), () -> {
+            if (hasSucceeded && !isIsolated) {
+                RecoveryPause.end(at.cluster());
+            }
+        });
+    }
+
+    @Override
+    public boolean isAttempt() {
+        return true;
+    }
+}

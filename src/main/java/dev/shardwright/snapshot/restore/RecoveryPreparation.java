@@ -1,0 +1,187 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import java.util.stream.Collectors;
+import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.snapshot.repository.DoubtMarks;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.recovery.Isolation;
+import java.util.List;
+import dev.shardwright.recovery.LostSettings;
+import java.util.Map;
+import dev.shardwright.snapshot.steps.Mark;
+import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.verification.Mount;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import java.util.Optional;
+import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.recovery.RecoveryPause;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import java.util.Set;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.content.StoredSettings;
+import dev.shardwright.connection.TargetCluster;
+import java.util.TreeMap;
+import dev.shardwright.workflow.WaitingException;
+
+/**
+ * The beginning of each attempt of a recovery. It removes what failed ones have left, and restores the global state alone, so that
+ * its settings can be read before they decide about a shard. The cluster serves no client, so each step can be repeated.
+ */
+record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
+    /** A node reads the synonyms of an index once, before the first shard. */
+    static final String SYNONYMS = "synonyms";
+
+    RestoreRun.Checked run() {
+        requireAwaited();
+        Map<String, String> marks = new Marks(cluster()).all();
+        Optional<SnapshotInfo> snapshot = cluster().require(api -> api.snapshot(at.place().repository(), at.place().snapshot()));
+        boolean hasSucceeded = RestoreMark.of(at.restore(), marks).content().known()
+                .filter(mark -> Boolean.TRUE.equals(mark.succeeded()))
+                .isPresent();
+        if (hasSucceeded || snapshot.isEmpty()) {
+            return at.check(Set.of()); // The Restore ends with that, and the indices stay.
+        }
+        List<Mark<RestoreMark>> attempts = attempts(marks);
+        new LostSettings(cluster()).removeBlocking();
+        attempts.forEach(mark -> removeLeftovers(mark, snapshot.get()));
+        RecoveryPause.begin(cluster());
+        RestoreRun.Checked first = check(SnapshotNotes.NONE);
+        if (!first.hasPassed()) {
+            return first;
+        }
+
+        List<String> overridden = at.spec().includeGlobalState() ? restoreGlobalState(marks) : List.of();
+        Optional<SnapshotNotes> found = SnapshotNotes.in(snapshot.get().metadata(), new Marks(cluster()).all());
+        SnapshotNotes notes = found.orElse(SnapshotNotes.NONE);
+        awaitMounts(notes, first.result().record());
+        restoreSynonyms(snapshot.get());
+        RestoreRun.Checked checked = check(notes);
+        // The rate of the lost cluster protected clients, which this one does not have yet.
+        ClusterTuning tuning = ClusterTuning.of(at, new StoredSettings(Map.of(), cluster().require(DataApi::storedSettings).temporary()), true);
+        return checked.with(coverage -> coverage.tuning(tuning).recovery(new RecoveryChanges(
+                overridden,
+                Map.of(),
+                notes.closed().stream().filter(checked.result().record().targets()::containsKey).toList(),
+                remark(found, checked.facts()))));
+    }
+
+    private void requireAwaited() {
+        if (!at.references().isAwaited(at.restore())) {
+            throw new FailedException(
+                    SnapshotReason.PutBack, "its cluster no longer waits for this Restore. No index was restored. Delete it");
+        }
+    }
+
+    /** An attempt whose mark is unreadable may have succeeded, or may have left indices and settings behind. */
+    private List<Mark<RestoreMark>> attempts(Map<String, String> marks) {
+        List<Mark<RestoreMark>> all = RestoreMark.each(marks, Restore.recoveryPrefix(at.spec().clusterRef().name())).toList();
+        for (Mark<RestoreMark> mark : all) {
+            if (mark.isUnreadable()) {
+                throw new WaitingException(
+                        SnapshotReason.MarkUnreadable,
+                        mark.problem() + ", so it is not known what an earlier recovery has restored. Check the data of the"
+                                + " cluster. To restore again: " + Mark.deletion(mark.name()));
+            }
+        }
+        return all;
+    }
+
+    /** A restore replaces the global state except legacy templates, and only the features that it has. */
+    private void removeLeftovers(Mark<RestoreMark> mark, SnapshotInfo next) {
+        RestoreMark attempt = mark.content().known().orElseThrow();
+        RestoreRecord failed = attempt.record();
+        if (failed == null) {
+            return;
+        }
+        List<IndexDetails> left = LeftoverRule.of(
+                failed, cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)), cluster().ask(DataApi::dataStreams));
+        if (!left.isEmpty()) {
+            List<String> replaced = Features.systemIndices(at.spec(), next);
+            if (failed.coverage().system().stream().anyMatch(index -> !replaced.contains(index) && !index.startsWith(".ds-"))) {
+                cluster().require(DataApi::resetFeatures);
+            }
+            cluster().require(DataApi::deleteLegacyTemplates);
+            new RestoredIndices(cluster()).delete(left);
+        }
+        failed.tuning().ifPresent(tuning -> tuning.undo(cluster()));
+        new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
+    }
+
+    /** Filters are removed later, and mounts are awaited. */
+    private RestoreRun.Checked check(SnapshotNotes notes) {
+        RestoreRun.Checked checked = at.check(notes.mounts().keySet());
+        return checked.with(checked.result().obstacles().stream()
+                .filter(why -> why.reason() != SnapshotReason.NoMatchingNode && why.reason() != SnapshotReason.MountedSnapshotMissing)
+                .toList());
+    }
+
+    /** It replaces all marks. Only doubts are newer than those in the snapshot. */
+    private List<String> restoreGlobalState(Map<String, String> marks) {
+        if (isIsolated) {
+            Isolation.SETTINGS.forEach((key, value) -> cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
+        }
+        restoreState(true, List.of());
+        List<String> overridden = new LostSettings(cluster()).override();
+        if (isIsolated) {
+            cluster().require(api -> api.resetPersistentSettings(
+                    Isolation.REMOVED.stream().map(prefix -> prefix + "*").collect(Collectors.toSet())));
+        }
+        marks.keySet().stream().filter(name -> name.startsWith(DoubtMarks.PREFIX))
+                .forEach(name -> new Marks(cluster()).write(name, marks.get(name)));
+        return overridden;
+    }
+
+    private void restoreState(boolean global, List<String> features) {
+        NewRestore request = NewRestore.of(at.spec(), List.of()).withState(global, features);
+        new RestoreStarter(at, RestoreRecord.withoutIndices(at.place())).require(request);
+    }
+
+    /** Without its license or its repository, a mounted index gets no node. */
+    private void awaitMounts(SnapshotNotes notes, RestoreRecord record) {
+        Map<String, Mount> mounts = new TreeMap<>(at.counts().map(Counts::mounts).orElse(notes.mounts()));
+        mounts.keySet().retainAll(record.targets().keySet());
+        while (!mounts.isEmpty() && at.spec().mountedIndices() != RestoreSpec.MountedIndices.Skip) {
+            List<String> problems = new MountCheck(mounts)
+                    .problems(cluster().ask(DataApi::features).license(), MountCheck.Repositories.of(cluster()));
+            if (problems.isEmpty()) {
+                return;
+            }
+            at.waitFor(new Obstacle(SnapshotReason.MountedSnapshotMissing, problems.getFirst()
+                    + ". To do without these indices, remove spec.restoreFrom, and restore the others by hand"));
+            requireAwaited();
+        }
+    }
+
+    /** If a shard fails, the progress of the whole restore shows that. */
+    private void restoreSynonyms(SnapshotInfo snapshot) {
+        if (at.spec().featureStates().contains(SYNONYMS)) {
+            restoreState(false, List.of(SYNONYMS));
+            List<String> indices = snapshot.indicesByFeature().getOrDefault(SYNONYMS, List.of());
+            while (!new RestoreProgress(cluster().ask(api -> api.systemShardStates(indices)), List.of()).copying().isEmpty()) {
+                at.waitFor(new Obstacle(SnapshotReason.Checking, "restoring the synonyms before the indices that use them"));
+            }
+        }
+    }
+
+    private static String remark(Optional<SnapshotNotes> notes, RestoreFacts facts) {
+        if (notes.isEmpty()) {
+            return "It is not known which indices were closed: all are open now";
+        }
+        return Optional.ofNullable(notes.get().license())
+                .filter(any -> facts.features().flatMap(ClusterFeatures::license).orElse("basic").equals("basic"))
+                .map(type -> "The license (" + ShortText.of(type, 20) + ") is in no snapshot: install it again")
+                .orElse(null);
+    }
+
+    private TargetCluster cluster() {
+        return at.cluster();
+    }
+}

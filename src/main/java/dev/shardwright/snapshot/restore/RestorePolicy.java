@@ -1,0 +1,77 @@
+package dev.shardwright.snapshot.restore;
+
+import java.time.Duration;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import java.util.Optional;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.snapshot.TestCopies;
+
+/** All that depends on what a Restore is for. The steps themselves are the same. */
+sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolicy {
+    /** How long a node may be away before that counts. */
+    Duration NODE_RETURNS = Duration.ofMinutes(2);
+
+    static RestorePolicy of(Restore restore) {
+        if (TestCopies.areMadeBy(restore)) {
+            return new TestCopyPolicy();
+        }
+        return switch (restore.purpose()) {
+            case RECOVERY -> new RecoveryPolicy(Labels.isTrue(restore, "shardwright.dev/isolated"));
+            case MIGRATION -> new KeepPolicy(true, false);
+            case DRILL -> new KeepPolicy(false, true);
+            case USER, PROOF -> new KeepPolicy(false, false);
+        };
+    }
+
+    /** Checks whether the restore can start, and plans its record. It is repeated until that is in the status. */
+    RestoreRun.Checked prepare(RestoreRun at);
+
+    /** The request that starts the restore. */
+    default NewRestore request(Restore restore, RestoreRecord record) {
+        return NewRestore.of(restore.getSpec(), record.names());
+    }
+
+    /** Makes the new indices ready to be copied and counted. It is repeated as long as {@link #mayHelp} holds. */
+    default RestoreRecord adjust(RestoreRun at, RestoreRecord record) {
+        return record;
+    }
+
+    /** Whether {@link #adjust} has something to do for this progress. */
+    default boolean mayHelp(RestoreProgress progress, RestoreRecord record) {
+        return false;
+    }
+
+    /**
+     * Why the restore has failed; empty if it goes on.
+     *
+     * @param interrupted for how long only the return of a node could have completed it
+     */
+    Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted);
+
+    /** Takes the temporary changes back, also after a failure or a deletion of the Restore. */
+    void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded);
+
+    /** What stays in the cluster without {@link #finish}; empty if nothing does. */
+    default Optional<String> unfinished(RestoreRecord record) {
+        return record.hasNothingToUndo() ? Optional.empty() : Optional.of(record.changed());
+    }
+
+    /** Whether {@link #finish} deletes the restored indices. */
+    default boolean deletesIndices() {
+        return false;
+    }
+
+    /** Whether the indices that it overwrites are only copies. */
+    default boolean overwritesCopies() {
+        return false;
+    }
+
+    /** Whether no client can have changed the restored indices. */
+    boolean isIsolated();
+
+    /** Whether the operator has written its spec, and replaces it after a failure, in a cluster that serves no client yet. */
+    default boolean isAttempt() {
+        return false;
+    }
+}

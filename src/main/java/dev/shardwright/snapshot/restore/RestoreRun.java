@@ -1,0 +1,97 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
+import dev.shardwright.snapshot.verification.Counts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import dev.shardwright.snapshot.steps.Progress;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import java.util.Set;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
+import java.util.function.UnaryOperator;
+import dev.shardwright.workflow.WorkflowRun;
+
+/** A Restore in its cluster. */
+record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetCluster cluster, SnapshotLocation place) {
+    static RestoreRun of(
+            WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters, SnapshotLocation place) {
+        return new RestoreRun(run, references, clusters.at(() -> references.cluster(run.resource(), place), run::check), place);
+    }
+
+    Restore restore() {
+        return run.resource();
+    }
+
+    RestoreSpec spec() {
+        return restore().getSpec();
+    }
+
+    /** It follows the owner, so a Restore that has lost its owner deletes nothing. */
+    RestorePolicy policy() {
+        return RestorePolicy.of(restore());
+    }
+
+    RestoreReport report() {
+        return new RestoreReport(restore(), place, run.now());
+    }
+
+    /** Writes another record to the status. */
+    RestoreRecord save(RestoreRecord record) {
+        run.write(report().recorded(record));
+        return record;
+    }
+
+    Optional<Counts> counts() {
+        return references.counts(restore(), place.snapshot());
+    }
+
+    /** What the cluster and the repository show, and the result of the preflight check with it. */
+    record Checked(RestoreFacts facts, PreflightCheck.Result result) {
+        Checked with(List<Obstacle> obstacles) {
+            return new Checked(facts, result.with(obstacles, List.of()));
+        }
+
+        Checked with(UnaryOperator<CoverageBuilder> change) {
+            RestoreRecord record = result.record();
+            return new Checked(facts, new PreflightCheck.Result(
+                    result.preflight(), result.obstacles(), record.with(change.apply(record.coverage().toBuilder()).build())));
+        }
+
+        boolean hasPassed() {
+            return result.obstacles().isEmpty();
+        }
+    }
+
+    /** @param mounted the indices that are known to be mounted without the counts */
+    Checked check(Set<String> mounted) {
+        RestoreFacts facts = RestoreFacts.of(cluster, place, mounted);
+        return new Checked(facts, PreflightCheck.of(
+                spec(), place, facts, counts(), () -> references.pods(restore(), place), MountCheck.Repositories.of(cluster)));
+    }
+
+    /** The only node that may hold an index can be restarted during the check. */
+    Checked checkWithAllNodes() {
+        Instant end = run.now().plus(RestorePolicy.NODE_RETURNS);
+        Checked checked = check(Set.of());
+        while (checked.result().lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
+            waitFor(checked.result().obstacles().getFirst());
+            checked = check(Set.of());
+        }
+        return checked;
+    }
+
+    void waitFor(Obstacle why) {
+        run.write(report().waiting(why.reason(), why.message()));
+        run.sleep(Duration.ofSeconds(5));
+    }
+
+    /** Waits until the progress is read again. */
+    void pause() {
+        run.sleep(Progress.pollInterval(restore().getStatus().startedAt(), run.now()));
+    }
+}

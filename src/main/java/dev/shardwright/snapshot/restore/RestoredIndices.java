@@ -1,0 +1,55 @@
+package dev.shardwright.snapshot.restore;
+
+import java.util.stream.Stream;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import dev.shardwright.connection.TargetCluster;
+import java.util.TreeSet;
+
+/** Requests about indices that a Restore has created. A snapshot keeps their blocks. */
+record RestoredIndices(TargetCluster cluster) {
+    static final String METADATA = "index.blocks.metadata";
+    static final String READ_ONLY = "index.blocks.read_only";
+
+    /** The blocks of an index that keep it from being counted, closed or deleted, in the order in which they can be lifted. */
+    static List<String> blocks(IndexDetails index) {
+        return Stream.of(METADATA, READ_ONLY, "index.blocks.read").filter(block -> "true".equals(index.settings().get(block))).toList();
+    }
+
+    /** Those of these indices that exist. */
+    List<IndexDetails> read(Collection<String> names) {
+        Set<String> wanted = Set.copyOf(names);
+        return cluster.require(api -> IndexList.of(api, wanted::contains)).stream()
+                .filter(index -> wanted.contains(index.name()))
+                .sorted(Comparator.comparing(IndexDetails::name))
+                .toList();
+    }
+
+    void unblock(IndexDetails index) {
+        blocks(index)
+                .forEach(block -> cluster.require(api -> api.putSettings(index.name(), Map.of(block, Optional.empty()))));
+    }
+
+    /** Deletes the indices, the last first, and the data streams that have no others. Members of other data streams stay. */
+    void delete(List<IndexDetails> indices) {
+        indices.forEach(this::unblock);
+        NavigableSet<String> names = indices.stream().map(IndexDetails::name).collect(Collectors.toCollection(TreeSet::new));
+        for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
+            if (!stream.all().isEmpty() && names.containsAll(stream.all())) {
+                cluster.require(api -> api.deleteDataStream(stream.name()));
+            }
+            stream.all().forEach(names::remove);
+        }
+        names.reversed().forEach(index -> cluster.require(api -> api.deleteIndex(index)));
+    }
+}

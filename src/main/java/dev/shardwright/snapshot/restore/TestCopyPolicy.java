@@ -1,0 +1,62 @@
+package dev.shardwright.snapshot.restore;
+
+import java.time.Duration;
+import dev.shardwright.connection.ErrorText;
+import java.util.Map;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import java.util.Optional;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.kubernetes.ShortList;
+
+/** The {@link TestCopies} of proofs and scratch drills share a cluster with clients. They are always deleted. */
+record TestCopyPolicy() implements RestorePolicy {
+    @Override
+    public RestoreRun.Checked prepare(RestoreRun at) {
+        RestoreRun.Checked checked = at.checkWithAllNodes();
+        if (!checked.hasPassed()) {
+            return checked;
+        }
+        Map<String, Long> sizes = at.cluster().require(api -> api.indexSizes(at.place().repository(), at.place().snapshot()));
+        return checked.with(CopyRoomRule.obstacle(checked.result().record().targets().keySet(), sizes, checked.facts(), at.counts())
+                .stream()
+                .toList());
+    }
+
+    @Override
+    public NewRestore request(Restore restore, RestoreRecord record) {
+        return RestorePolicy.super.request(restore, record).asTestCopy(restore.getMetadata().getUid());
+    }
+
+    /** A failed shard makes the cluster red, so a test does not wait for the others. */
+    @Override
+    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+        return progress.firstFailure().or(() -> progress.setback()
+                .map(why -> "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
+                        + " snapshot: " + ErrorText.steady(why)));
+    }
+
+    /** The copies have a mark from their creation, so none is missed. */
+    @Override
+    public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
+        String uid = at.restore().getMetadata().getUid();
+        RestoredIndices indices = new RestoredIndices(at.cluster());
+        indices.delete(indices.read(record.targetNames()).stream()
+                .filter(index -> uid.equals(index.settings().get(NewRestore.COPY_OF)))
+                .toList());
+    }
+
+    @Override
+    public Optional<String> unfinished(RestoreRecord record) {
+        return Optional.of("these copies were not deleted: " + ShortList.of(record.targetNames()));
+    }
+
+    @Override
+    public boolean deletesIndices() {
+        return true;
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return true;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.shardwright.snapshot.steps;
+
+import dev.shardwright.snapshot.verification.BoundedJson;
+import java.util.Collections;
+import dev.shardwright.api.Copies;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Map;
+import dev.shardwright.snapshot.verification.Mount;
+import java.util.Optional;
+import dev.shardwright.snapshot.verification.PackedJson;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import java.nio.charset.StandardCharsets;
+import dev.shardwright.connection.TargetCluster;
+import java.util.TreeMap;
+
+/**
+ * What a recovery must know, and Elasticsearch does not tell about a snapshot. Short notes are in its metadata. Longer ones are
+ * a mark, and come back with the global state. The metadata then has their digest, because a mark can be of another snapshot.
+ *
+ * @param closed the closed indices; a restore opens them
+ * @param mounts the mounted indices
+ * @param license the type of the license, which is in no snapshot; null if it is basic
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record SnapshotNotes(List<String> closed, Map<String, Mount> mounts, String license) {
+    public static final SnapshotNotes NONE = new SnapshotNotes(null, null, null);
+
+    private static final String MARK = "snapshot-notes";
+
+    /** The rest of the metadata is for the counts. */
+    private static final int MOST_BYTES = 560;
+
+    public SnapshotNotes {
+        closed = Copies.of(closed);
+        mounts = Collections.unmodifiableMap(new TreeMap<>(Copies.of(mounts)));
+    }
+
+    /** The notes about all indices, so that snapshots which run at the same time share one mark. */
+    public static SnapshotNotes of(List<IndexDetails> indices, Optional<String> license) {
+        Map<String, Mount> mounts = new TreeMap<>();
+        indices.forEach(index -> Mount.of(index).ifPresent(mount -> mounts.put(index.name(), mount)));
+        return new SnapshotNotes(
+                indices.stream().filter(index -> !index.open()).map(IndexDetails::name).sorted().toList(),
+                mounts,
+                license.filter(type -> !type.equals("basic")).orElse(null));
+    }
+
+    /** Adds them to the metadata of a new snapshot. It is also taken if the cluster refuses the mark. */
+    public void store(Map<String, String> metadata, TargetCluster cluster) {
+        if (equals(NONE)) {
+            return;
+        }
+        String text = PackedJson.pack(this);
+        metadata.put(SnapshotMetadata.NOTES, text);
+        if (bytes(metadata) > MOST_BYTES) {
+            cluster.attempt(api -> api.putMark(MARK, text));
+            metadata.put(SnapshotMetadata.NOTES, Digest.shortOf(text));
+        }
+        if (bytes(metadata) > SnapshotMetadata.MOST_BYTES) {
+            metadata.remove(SnapshotMetadata.NOTES);
+        }
+    }
+
+    private static int bytes(Map<String, String> metadata) {
+        return Serialization.asJson(metadata).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** The notes of a snapshot; empty if it had some that cannot be read. */
+    public static Optional<SnapshotNotes> in(Map<String, String> metadata, Map<String, String> marks) {
+        String value = metadata.getOrDefault(SnapshotMetadata.NOTES, "{}");
+        String text = Optional.ofNullable(marks.get(MARK)).filter(mark -> Digest.shortOf(mark).equals(value)).orElse(value);
+        return new BoundedJson(BoundedJson.Limit.MARK).read(text, SnapshotNotes.class).known();
+    }
+}
