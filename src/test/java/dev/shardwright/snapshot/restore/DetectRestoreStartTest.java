@@ -22,7 +22,7 @@ class DetectRestoreStartTest {
                         Set.of("a", "b"),
                         inTheWay,
                         Set.of("index.number_of_replicas", "index.refresh_interval"))
-                .detect(RestoreFixtures.targetCluster(cluster));
+                .detect(RestoreFixtures.targetCluster(cluster), false);
     }
 
     private FakeIndex index(String name, String history) {
