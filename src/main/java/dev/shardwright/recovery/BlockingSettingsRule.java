@@ -49,6 +49,7 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
         Map<String, String> found = select(allocation, (key, value) -> key.equals(ENABLE) && !value.equalsIgnoreCase("all"));
         if (!nodes.canHold(filters)) {
             found.putAll(nodes.unmatched(filters));
+ found.remove(AllocationFilters.TIERS, "data_frozen"); // Each restore sets it again.
         }
         // Whether this limit is the cause depends on where the other shards are.
         return withPrefix(OF_INDEX, found.isEmpty() ? select(allocation, (key, value) -> key.equals(LIMIT)) : found);

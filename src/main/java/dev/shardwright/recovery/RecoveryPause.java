@@ -1,5 +1,9 @@
 package dev.shardwright.recovery;
 
+import dev.shardwright.elasticsearch.answer.Done;
+import java.util.HashSet;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import java.util.Set;
 import dev.shardwright.elasticsearch.data.DataApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -17,6 +21,8 @@ import java.util.TreeMap;
 public final class RecoveryPause {
     static final String CLOSING = "cluster.indices.close.enable";
 
+    private static final String DISK = "cluster.routing.allocation.disk.watermark.";
+
     /** A server accepts all settings of a group, or none. */
     private static final List<Map<String, String>> GROUPS = List.of(
             Map.of("data_streams.lifecycle.poll_interval", "3650d"),
@@ -28,30 +34,34 @@ public final class RecoveryPause {
                     "cluster.max_shards_per_node", "1000000",
                     "cluster.max_shards_per_node.frozen", "1000000",
                     CLOSING, "true"),
+            // A headroom of the lost cluster would contradict the others, which a watermark turns off.
             Map.of(
-                    "cluster.routing.allocation.disk.watermark.low", "98%",
-                    "cluster.routing.allocation.disk.watermark.high", "98%",
-                    "cluster.routing.allocation.disk.watermark.flood_stage", "99%"));
+                    DISK + "low", "98%", DISK + "high", "98%", DISK + "flood_stage", "99%",
+                    DISK + "low.max_headroom", "20gb", DISK + "high.max_headroom", "20gb", DISK + "flood_stage.max_headroom", "10gb"),
+            // Before 8.5, there are no headrooms.
+            Map.of(DISK + "low", "98%", DISK + "high", "98%", DISK + "flood_stage", "99%"));
 
     private RecoveryPause() {}
 
     /** A transient value of a user stays. A refused group is one that this server does not offer. */
     public static void begin(TargetCluster cluster) {
-        Map<String, JsonNode> current = cluster.require(DataApi::storedSettings).temporary();
+        Set<String> set = new HashSet<>(cluster.require(DataApi::storedSettings).temporary().keySet());
         for (Map<String, String> group : GROUPS) {
             Map<String, Optional<String>> missing = new TreeMap<>();
             group.forEach((key, value) -> missing.put(key, Optional.of(value)));
-            missing.keySet().removeAll(current.keySet());
-            if (!missing.isEmpty()) {
-                cluster.ask(api -> api.putTransientSettings(missing));
+            missing.keySet().removeAll(set);
+            if (!missing.isEmpty() && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Accepted<Done>) {
+ set.addAll(missing.keySet());
             }
         }
         cluster.require(api -> api.runLifecyclePolicies(false));
+ cluster.require(api -> api.runWatches(false));
     }
 
     /** A value that a user has set meanwhile stays. */
     public static void end(TargetCluster cluster) {
         cluster.require(api -> api.runLifecyclePolicies(true));
+ cluster.require(api -> api.runWatches(true));
         Map<String, Optional<String>> own = new TreeMap<>();
         cluster.require(DataApi::storedSettings).temporary().forEach((key, value) -> {
             if (value(key).equals(Optional.of(value.asText()))) {

@@ -63,6 +63,7 @@ import java.util.stream.Stream;
  */
 public class FakeElasticsearch implements DataApi {
     public boolean runsPolicies = true;
+    public boolean runsWatches = true;
     public final Map<String, JsonNode> persistentSettings = new TreeMap<>();
     public final Map<String, JsonNode> transientSettings = new TreeMap<>();
 
@@ -885,6 +886,12 @@ public class FakeElasticsearch implements DataApi {
                 persistentSettings.put("archived." + key, persistentSettings.remove(key));
             }
         }
+        return accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<Done>> runWatches(boolean run) {
+        runsWatches = run;
         return accepted(new Done());
     }
 

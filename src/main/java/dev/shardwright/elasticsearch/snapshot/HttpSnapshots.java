@@ -338,25 +338,25 @@ public interface HttpSnapshots extends SnapshotApi {
         return change(Request.deleteUnconfirmed("/_template/*?master_timeout=20s"));
     }
 
-    /** The answer has a result for each feature. One that could not be reset keeps its indices. */
+    /** The status is 207 or 500 if one feature could not be reset. It then keeps its indices. */
     @Override
     default Reply<Outcome<Done>> resetFeatures() {
-        return change(Request.checked(ResetFeaturesRequest._ENDPOINT, ResetFeaturesRequest.of(all -> all), JsonNode.class, results -> new Done()));
+        return change(Request.checked(ResetFeaturesRequest._ENDPOINT, ResetFeaturesRequest.of(all -> all), JsonNode.class, results -> new Done()), 500);
     }
 
-    private Reply<Outcome<Done>> change(Request<Done> request) {
-        return client().ask(request.as(Kind.SLOW).refusable());
+    /** @param harmless the statuses of errors that count as done */
+    private Reply<Outcome<Done>> change(Request<Done> request, Integer... harmless) {
+ return client().ask(request.accepting(error -> List.of(harmless).contains(error.status()) ? Optional.of(new Done()) : Optional.empty()).as(Kind.SLOW).refusable());
     }
 
     @Override
     default Reply<Outcome<Done>> runLifecyclePolicies(boolean run) {
-        Request<Done> request = Request.confirmed(
-                SERVER_TIMEOUTS,
-                es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged());
-        return client().ask(request.accepting(error ->
-                        error.status() == 400 || error.status() == 405 ? Optional.of(new Done()) : Optional.empty())
-                .as(Kind.SLOW)
-                .refusable());
+        return change(Request.confirmed(SERVER_TIMEOUTS, es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged()), 400, 405);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> runWatches(boolean run) {
+        return change(Request.confirmed(Map.of(), es -> run ? es.watcher().start().acknowledged() : es.watcher().stop().acknowledged()), 400, 405);
     }
 
     /** Other templates can have large mappings. If no name matches, the server answers 404 with an empty list. */

@@ -91,6 +91,9 @@ public interface SnapshotApi {
     /** Starts or stops ILM, if the server has it. */
     Reply<Outcome<Done>> runLifecyclePolicies(boolean run);
 
+    /** Starts or stops Watcher, if the server has it. */
+    Reply<Outcome<Done>> runWatches(boolean run);
+
     /** The texts that {@link #putMark} has stored, by name. */
     Reply<Outcome<Map<String, String>>> marks();
 

@@ -21,7 +21,7 @@ final class LeftoverRule {
 
     /** Its indices, and what rollovers have added to them since. The cluster has served no client. */
     static List<IndexDetails> of(RestoreRecord failed, List<IndexDetails> indices, List<DataStreamInfo> streams) {
-        Set<String> left = indices.stream().filter(index -> isMadeBy(failed, index)).map(IndexDetails::name)
+        Set<String> left = indices.stream().filter(failed::hasMade).map(IndexDetails::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         streams.stream().filter(stream -> !Collections.disjoint(left, stream.all())).forEach(stream -> left.addAll(stream.all()));
         Set<String> successors = left.stream().flatMap(name -> position(name, 1).stream()).collect(Collectors.toCollection(HashSet::new));
@@ -32,16 +32,6 @@ final class LeftoverRule {
             }
         }
         return indices.stream().filter(index -> left.contains(index.name())).toList();
-    }
-
-    /**
-     * An attempt can be deleted before it has recorded the UUIDs. Its check had found these names free, and each later attempt
-     * removes its record first. Releases up to fd610463 kept that record, so it proves nothing.
-     */
-    private static boolean isMadeBy(RestoreRecord failed, IndexDetails index) {
-        return failed.made() == null
-                ? failed.coverage().recovery() != null && failed.targets().containsKey(index.name())
-                : failed.hasMade(index);
     }
 
     private static Optional<String> position(String name, int later) {

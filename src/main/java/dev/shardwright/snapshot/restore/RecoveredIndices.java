@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import java.util.stream.Stream;
 import dev.shardwright.recovery.BlockingSettingsRule;
 import java.util.stream.Collectors;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -24,9 +25,13 @@ record RecoveredIndices(RestoreRun at) {
         RestoredIndices requests = new RestoredIndices(at.cluster());
         RestoreRecord record = recorded;
         while (true) {
-            List<IndexDetails> indices = requests.read(record.targetNames()).stream().filter(record::hasMade).toList();
+            List<String> system = record.coverage().system();
+            List<IndexDetails> all = requests.read(Stream.concat(record.targetNames().stream(), system.stream()).toList()).stream()
+                    .filter(index -> recorded.hasMade(index) || system.contains(index.name()))
+                    .toList();
+            List<IndexDetails> indices = all.stream().filter(record::hasMade).toList();
             RestoreProgress shards = RestoreProgress.shardsOf(at.cluster(), record);
-            RestoreRecord next = withBlocks(withRemovals(record, indices, shards), indices);
+            RestoreRecord next = withBlocks(withRemovals(record, all, shards), indices);
             record = next.equals(record) ? record : at.save(next);
             RecoveryChanges changes = next.coverage().recovery();
             for (IndexDetails index : indices) {
@@ -36,17 +41,21 @@ record RecoveredIndices(RestoreRun at) {
                     requests.unblock(index);
                 }
             }
-            List<IndexDetails> pending = indices.stream().filter(index -> isPending(index, changes)).toList();
+            List<IndexDetails> pending = all.stream().filter(index -> isPending(index, changes)).toList();
             if (pending.isEmpty()) {
                 return record;
             }
             // An index cannot be closed while one of its shards is being restored.
             Set<String> busy = shards.copying();
             pending.stream()
-                    .filter(index -> !index.open() || !busy.contains(index.name()))
+                    .filter(index -> next.hasMade(index) && (!index.open() || !busy.contains(index.name())))
                     .map(IndexDetails::name)
                     .collect(Collectors.groupingBy(name -> changes.removedFrom(name).keySet()))
-                    .forEach((keys, names) -> restoreAgain(next, names, keys));
+                    .forEach((keys, names) -> restoreAgain(next, names, List.of(), keys));
+            if (!pending.stream().allMatch(next::hasMade)) {
+                restoreAgain(next, List.of(), at.spec().featureStates(),
+                        system.stream().flatMap(name -> changes.removedFrom(name).keySet().stream()).collect(Collectors.toSet()));
+            }
             at.run().progress(at.report().waiting(SnapshotReason.Restoring, "restoring without the allocation settings that no node accepts: "
                     + ShortList.of(pending.stream().map(IndexDetails::name).toList(), 3)));
             at.pause();
@@ -84,12 +93,15 @@ record RecoveredIndices(RestoreRun at) {
             Map<String, String> originals = new TreeMap<>(made.get(index.name()).originals());
             blocksToLift(index, record.coverage().recovery())
                     .forEach(block -> originals.put(block, "true"));
+            if (RestoredIndices.needsWriteBlock(index)) {
+                originals.put(RestoredIndices.WRITE, index.settings().get(RestoredIndices.WRITE));
+            }
             made.put(index.name(), new RestoreRecord.RestoredIndex(RestoreRecord.Identity.of(index), originals));
         }
         return record.withRestored(made);
     }
 
-    /** A read-only index can be counted, but not closed. One of an old version must keep that block. */
+    /** A read-only index can be counted, but not closed.  */
     private static List<String> blocksToLift(IndexDetails index, RecoveryChanges changes) {
         List<String> blocks = RestoredIndices.blocks(index);
         boolean mustClose = changes.removed().containsKey(index.name()) || changes.closed().contains(index.name());
@@ -100,9 +112,10 @@ record RecoveredIndices(RestoreRun at) {
         return changes.removedFrom(index.name()).keySet().stream().anyMatch(index.settings()::containsKey);
     }
 
-    private void restoreAgain(RestoreRecord record, List<String> names, Set<String> keys) {
+    /** Elasticsearch replaces the indices of features, and others only if they are closed. */
+    private void restoreAgain(RestoreRecord record, List<String> names, List<String> features, Set<String> keys) {
         names.forEach(name -> at.cluster().require(api -> api.close(name)));
         new RestoreStarter(at, record).require(NewRestore.of(at.spec(), names)
-                .withState(false, List.of()).without(RecoveryPolicy.OF_FULL_DISK).without(keys));
+                .withState(false, features).without(RecoveryPolicy.OF_FULL_DISK).without(keys));
     }
 }

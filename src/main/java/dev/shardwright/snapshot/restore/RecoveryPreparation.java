@@ -97,15 +97,16 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
     /** A restore replaces the global state except legacy templates, and only the features that it has. */
     private void removeLeftovers(Mark<RestoreMark> mark, SnapshotInfo next) {
         RestoreMark attempt = mark.content().known().orElseThrow();
-        RestoreRecord failed = attempt.record();
-        if (failed == null) {
+        if (attempt.record() == null) {
             return;
         }
+        RestoreRecord failed = withIndices(attempt.record());
+        new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(failed)));
         List<IndexDetails> left = LeftoverRule.of(
                 failed, cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)), cluster().ask(DataApi::dataStreams));
         if (!left.isEmpty()) {
             List<String> replaced = Features.systemIndices(at.spec(), next);
-            if (failed.coverage().system().stream().anyMatch(index -> !replaced.contains(index) && !index.startsWith(".ds-"))) {
+            if (!replaced.containsAll(failed.coverage().system())) {
                 cluster().require(DataApi::resetFeatures);
             }
             cluster().require(DataApi::deleteLegacyTemplates);
@@ -113,6 +114,20 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         }
         failed.tuning().ifPresent(tuning -> tuning.undo(cluster()));
         new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
+    }
+
+    /**
+     * An attempt can be deleted before it has recorded its indices. Releases up to fd610463 kept such a record during later
+     * attempts, so the indices of its snapshot need not be its own.
+     */
+    private RestoreRecord withIndices(RestoreRecord failed) {
+        if (failed.made() != null) {
+            return failed;
+        }
+        DetectRestoreStart start = new DetectRestoreStart(
+                at.place().repository(), failed.place().snapshot(), failed.targets().keySet(), Map.of(), Set.of());
+        return failed.withRestored(
+                failed.recovery().isPresent() && start.detect(cluster(), true) instanceof RestoreStart.Started(var made) ? made : Map.of());
     }
 
     /** Filters are removed later, and mounts are awaited. */

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 /** Requests about indices that a Restore has created. A snapshot keeps their blocks. */
 record RestoredIndices(TargetCluster cluster) {
     static final String METADATA = "index.blocks.metadata";
+    static final String WRITE = "index.blocks.write";
     static final String READ_ONLY = "index.blocks.read_only";
 
     /** The blocks of an index that keep it from being counted, closed or deleted, in the order in which they can be lifted. */
@@ -35,9 +36,14 @@ record RestoredIndices(TargetCluster cluster) {
                 .toList();
     }
 
+    /** Version 9 lets an index of version 7 lose its block only for another one. */
+    static boolean needsWriteBlock(IndexDetails index) {
+        return blocks(index).contains(READ_ONLY) && index.settings().containsKey("index.verified_read_only");
+    }
+
     void unblock(IndexDetails index) {
         blocks(index)
-                .forEach(block -> cluster.require(api -> api.putSettings(index.name(), Map.of(block, Optional.empty()))));
+                .forEach(block -> cluster.require(api -> api.putSettings(index.name(), block.equals(READ_ONLY) && needsWriteBlock(index) ? Map.of(block, Optional.empty(), WRITE, Optional.of("true")) : Map.of(block, Optional.empty()))));
     }
 
     /** Deletes the indices, the last first, and the data streams that have no others. Members of other data streams stay. */

@@ -125,7 +125,8 @@ class RecoveryAttemptTest {
             stored("b").settings.putAll(Map.of("index.blocks.metadata", "true", "index.blocks.read_only", "true"));
             Map<String, String> wanted = Map.copyOf(stored("a").settings);
             stored("a").settings.put("index.routing.allocation.require._id", "gone");
-            stored(BACKING).settings.put("index.routing.allocation.enable", "none");
+            stored("b").settings.put("index.verified_read_only", "true");
+ stored(BACKING).settings.put("index.routing.allocation.enable", "none");
             note("{'closed': ['b']}");
             failOnce();
             world.operator.stopAfterRequests(requests);
@@ -140,7 +141,7 @@ class RecoveryAttemptTest {
             assertThat(restored(BACKING).settings).containsEntry("index.number_of_replicas", "1");
             assertThat(world.cluster.indices.values()).filteredOn(index -> !index.open).containsExactly(restored("b"));
             assertThat(world.cluster.transientSettings).isEmpty();
-            assertThat(world.cluster.runsPolicies).isTrue();
+            assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches)).containsOnly(true);
         }
     }
 
@@ -159,7 +160,7 @@ class RecoveryAttemptTest {
         world.stored().marks.put("content-shop", "newer");
         world.cluster.marks.put("doubt-here", "{}");
         failOnce();
-        assertThat(world.cluster.runsPolicies).isFalse();
+ assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches)).containsOnly(false);
         String rolled = BACKING.replace("000001", "000002");
         world.cluster.add(new FakeIndex(rolled, "r", 1, Map.of()));
         world.cluster.streams.set(0, new DataStreamInfo("events", List.of(BACKING, rolled)));
@@ -261,5 +262,31 @@ class RecoveryAttemptTest {
         assertThat(endsWith("NotVerified")).contains("Not restored: b");
         assertThat(world.cluster.persistentSettings).isEmpty();
         assertThat(world.cluster.runsPolicies).isFalse();
+    }
+
+    @Test
+    void systemIndexLosesAFilterThatNoNodeMatches() {
+        world = world("featureStates: [security]");
+        world.store(".security-7", 1).system = true;
+        stored(".security-7").settings.put("index.routing.allocation.require.box", "hot");
+
+        assertThat(endsWith("PartlyVerified")).contains("require.box: hot (removed from .security-7)");
+    }
+
+    @Test
+    void frozenIndexNeedsItsTier() {
+        stored("a").settings.put("index.routing.allocation.include._tier_preference", "data_frozen");
+        assertThat(endsWith("NoMatchingNode")).contains("roles");
+    }
+
+    @Test
+    void indexOfAnotherClientThatHasStoppedAnAttemptStays() {
+        FakeIndex foreign = new FakeIndex("a", "foreign", 1, Map.of());
+        world.operator.before("putMark", () -> world.cluster.add(foreign));
+        endsWith("IndexOriginUnknown");
+        RestoreFromBucketTest.asRecovery(world, 2);
+
+        endsWith("IndexConflict");
+        assertThat(world.cluster.changes).noneMatch(change -> change.startsWith("deletes"));
     }
 }
