@@ -129,6 +129,15 @@ public final class Labels {
     /** Annotation on objects of a SnapshotSchedule: the scheduled time. */
     public static final String SCHEDULED_AT = Names.GROUP + "/scheduled-at";
 
+    /** Annotation on the cluster of a drill, and on the Restores of its recovery: "true". Nothing restored may run. */
+    public static final String ISOLATED = Names.GROUP + "/isolated";
+
+    /** Annotation on the repository of a drill: the name of the SnapshotRepository whose snapshots it reads. */
+    public static final String COPY_OF = Names.GROUP + "/copy-of";
+
+    /** Annotation on the Restore of a recovery: the features of the snapshot that it leaves out, with commas between. */
+    public static final String LEFT_OUT_FEATURES = Names.GROUP + "/left-out-features";
+
     /**
      * Annotation on a Snapshot of a SnapshotSchedule: the deletionPolicy that applies if its spec has none. Release
      * e168811 wrote Delete to the spec and did not set this annotation.

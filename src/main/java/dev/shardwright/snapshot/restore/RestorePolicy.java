@@ -17,7 +17,7 @@ sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolic
             return new TestCopyPolicy();
         }
         return switch (restore.purpose()) {
-            case RECOVERY -> new RecoveryPolicy(Labels.isTrue(restore, "shardwright.dev/isolated"));
+            case RECOVERY -> new RecoveryPolicy(Labels.isTrue(restore, Labels.ISOLATED));
             case MIGRATION -> new KeepPolicy(true, false);
             case DRILL -> new KeepPolicy(false, true);
             case USER, PROOF -> new KeepPolicy(false, false);
