@@ -53,9 +53,14 @@ public record RestoreFrom(
         IfNone ifNone,
 
         @JsonPropertyDescription(
-                "true: the users, roles and API keys in the snapshot are restored (the features security and"
-                        + " fleet). Default: false for a read-only repository, otherwise true.")
+                "true: all features in the snapshot are restored, with users, API keys and watches. false: not security"
+                        + " and fleet; from a read-only repository, only those that are known to have no readable"
+                        + " credentials. Default: false for a read-only repository, otherwise true.")
         Boolean includeSecurity) {
+
+    /** Kibana encrypts its secrets with a key that is in no snapshot. */
+    private static final Set<String> WITHOUT_CREDENTIALS = Set.of(
+            "enrich", "geoip", "kibana", "machine_learning", "searchable_snapshots", "synonyms", "tasks", "transform");
 
     /** What happens if the repository has no snapshot. */
     public enum IfNone {
@@ -77,7 +82,7 @@ public record RestoreFrom(
     /** @param isCopy whether the repository is read-only */
     public boolean restoresFeature(String feature, boolean isCopy) {
         return Objects.requireNonNullElse(includeSecurity, !isCopy)
-                || !Set.of("security", "fleet").contains(feature);
+                || (isCopy ? WITHOUT_CREDENTIALS.contains(feature) : !Set.of("security", "fleet").contains(feature));
     }
 
     public boolean names(HasMetadata repository) {
