@@ -1,5 +1,8 @@
 package dev.shardwright.cluster;
 
+import java.util.stream.Collectors;
+import dev.shardwright.kubernetes.Labels;
+import java.util.Map;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
@@ -83,7 +86,10 @@ record RecoveryRule(
                     .map(SnapshotRepositoryStatus::recovery)
                     .map(choice -> remark(choice, succeeded.get()))
                     .orElse("");
-            return step(State.Restored, succeeded.get(), result(succeeded.get()) + remark, false);
+            String leftOut = Labels.annotation(succeeded.get(), Labels.LEFT_OUT_FEATURES)
+                    .map(features -> ". Features left out, because they can have credentials: " + features.replace(",", ", "))
+                    .orElse("");
+            return step(State.Restored, succeeded.get(), result(succeeded.get()) + leftOut + remark, false);
         }
         if (from == null) {
             return step(State.Cancelled, "the field was removed before the data was back", false);
@@ -210,7 +216,14 @@ record RecoveryRule(
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
         Restore restore = new Restore();
-        restore.setMetadata(Ownership.metadata(cluster, name).build());
+        boolean isIsolated = Labels.isTrue(cluster, Labels.ISOLATED);
+        String leftOut = choice.featureStates().stream()
+                .filter(feature -> !from.restoresFeature(feature, isCopy))
+                .collect(Collectors.joining(","));
+        restore.setMetadata(Ownership.metadata(cluster, name)
+                .addToAnnotations(isIsolated ? Map.of(Labels.ISOLATED, "true") : Map.of())
+                .addToAnnotations(leftOut.isEmpty() ? Map.of() : Map.of(Labels.LEFT_OUT_FEATURES, leftOut))
+                .build());
         restore.setSpec(RestoreSpecBuilder.builder()
                 .clusterRef(new ClusterRef(cluster.getMetadata().getName()))
                 .repositoryRef(from.repositoryRef())
@@ -220,6 +233,7 @@ record RecoveryRule(
                 .featureStates(choice.featureStates().stream()
                         .filter(feature -> from.restoresFeature(feature, isCopy))
                         .toList())
+                .mountedIndices(isIsolated ? RestoreSpec.MountedIndices.Skip : null)
                 .partial(choice.partial())
                 .lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
                 .verification(choice.counted() ? Verification.Counts : Verification.None)

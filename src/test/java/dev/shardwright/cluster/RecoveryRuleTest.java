@@ -1,5 +1,8 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -150,6 +153,26 @@ class RecoveryRuleTest {
                         .featureStates())
                 .contains("kibana")
                 .hasSize(features);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inference_plugin", "logstash_management", "watcher", "of_a_plugin"})
+    void copyGetsOnlyKnownFeaturesAndNamesTheOthers(String feature) {
+        SnapshotRepository repository = repository(true, "ClusterRestoring", FOUND.replace("fleet", feature));
+        end(next(repository), "True", "Verified");
+        assertThat(restores.getFirst().getSpec().featureStates()).containsExactly("kibana");
+        assertThat(next(repository).status().message()).contains("security, " + feature);
+        assertThat(cluster("includeSecurity: false").getSpec().restoreFrom().restoresFeature(feature, false))
+                .as("a cluster that replaces the lost one")
+                .isTrue();
+    }
+
+    @Test
+    void recoveryOfADrillIsIsolatedAlsoIfItsClusterHasLostItsOwner() {
+        cluster.getMetadata().setAnnotations(Map.of(Labels.ISOLATED, "true"));
+        Restore restore = next(repository(true, "ClusterRestoring", FOUND)).create().orElseThrow();
+        assertThat(Labels.isTrue(restore, Labels.ISOLATED)).isTrue();
+        assertThat(restore.getSpec().mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
     }
 
     @ParameterizedTest
