@@ -35,6 +35,14 @@ import io.fabric8.kubernetes.model.annotation.Version;
         type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implements Namespaced {
+    /** Annotation on the Restore of a drill that is a recovery: whether one of the original would take its snapshot. */
+    public static final String OF_RECOVERY_POINT = "shardwright.dev/of-recovery-point";
+
+    /** Whether the recovery of a temporary cluster does its work. The schedule then writes its status. */
+    public boolean onlyRecordsDrill() {
+        return purpose() == RestorePurpose.DRILL && getMetadata().getAnnotations().containsKey(OF_RECOVERY_POINT);
+    }
+
     /** Whether it has begun to change its cluster, and has not ended. */
     public boolean runs() {
         return getStatus() != null && getStatus().startedAt() != null && !hasFinished();

@@ -128,7 +128,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     @Override
     public Optional<Counts> counts(Restore restore, String name) {
         boolean needsCounts = restore.getSpec().verification() != Verification.None
-                && restore.getSpec().compareWith() == null;
+                && restore.getSpec().compareWith() == null
+                && !Labels.isTrue(restore, Labels.ISOLATED);
         return snapshot(restore)
                 .or(() -> needsCounts ? takenBy(restore, name) : Optional.empty())
                 .flatMap(snapshot -> CountsFile.findFinal(client, snapshot))

@@ -70,9 +70,10 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
         return reconcile(
                 resource,
                 context,
-                resource.hasFinished()
-                        && FinishedWorkflow.isDone(
-                                resource, resource.getStatus().observedGeneration()),
+                resource.onlyRecordsDrill()
+                        || (resource.hasFinished()
+                                && FinishedWorkflow.isDone(
+                                        resource, resource.getStatus().observedGeneration())),
                 run -> run.resource().hasFinished()
                         ? EarlierRestore.finished(run, references, clusters)
                         : new RestoreWorkflow(
