@@ -87,6 +87,8 @@ const FACTS = {
         'Next backup': ago(status?.nextRun),
         'Last backup': status?.lastSuccess && [link('Snapshot', metadata.namespace, status.lastSuccess.name), ' ', ago(status.lastSuccess.at)],
         'Restore proven': status?.lastProof && [link('Restore', metadata.namespace, status.lastProof.name), ' ', ago(status.lastProof.at)],
+        'Recovery proven': status?.lastProvenRecovery && [ago(status.lastProvenRecovery.at), `, took ${status.lastProvenRecovery.duration}`],
+        'Features left out': status?.lastProvenRecovery?.leftOutFeatures?.join(', '),
         'Next drill': ago(status?.nextDrill),
         Kept: number(status?.kept),
     }),

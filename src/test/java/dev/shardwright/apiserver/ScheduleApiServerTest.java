@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver;
 
+import dev.shardwright.api.ConnectionReason;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -306,6 +307,11 @@ class ScheduleApiServerTest extends OperatorTest {
         Restore restore = get(Restore.class, drill());
         assertThat(restore.getSpec().clusterRef().name()).isEqualTo(place);
         assertThat(restore.getSpec().repositoryRef().name()).isEqualTo(place);
+
+        assertThat(cluster.getSpec().restoreFrom().snapshot()).isEqualTo("taken");
+        patiently().until(() -> Conditions.find(get(Restore.class, drill()), "Succeeded")
+                .filter(ConnectionReason.ClusterRestoring::isOf)
+                .isPresent());
 
         markSucceeded(Restore.class, drill(), "Verified", "repository: nightly-drill");
         patiently().until(() -> live(place) == null && get(SnapshotRepository.class, place) == null);

@@ -43,5 +43,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Protected",
         jsonPath = ".status.conditions[?(@.type=='Protected')].status",
         priority = 1)
+@AdditionalPrinterColumn(
+        name = "Recovery proven",
+        jsonPath = ".status.lastProvenRecovery.at",
+        type = AdditionalPrinterColumn.Type.DATE,
+        priority = 1)
+@AdditionalPrinterColumn(name = "Recovery took", jsonPath = ".status.lastProvenRecovery.duration", priority = 1)
+@AdditionalPrinterColumn(name = "Left out", jsonPath = ".status.lastProvenRecovery.leftOutFeatures", priority = 1)
 public class SnapshotSchedule extends CustomResource<SnapshotScheduleSpec, SnapshotScheduleStatus>
         implements Namespaced {}

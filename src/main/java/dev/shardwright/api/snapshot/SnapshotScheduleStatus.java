@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import dev.shardwright.api.snapshot.SnapshotScheduleStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -37,6 +38,10 @@ public record SnapshotScheduleStatus(
 
         @JsonPropertyDescription("The newest drill that found all documents.")
         ScheduledRun lastProof,
+
+        @JsonPropertyDescription("The newest drill that recovered a temporary cluster from the snapshot that"
+                + " spec.restoreFrom would take, and found all documents.")
+        ProvenRecovery lastProvenRecovery,
 
         @JsonPropertyDescription(
                 "The newest drill that failed or was skipped. A skipped one replaces a failed one only after"

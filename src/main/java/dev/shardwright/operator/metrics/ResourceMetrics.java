@@ -1,5 +1,6 @@
 package dev.shardwright.operator.metrics;
 
+import dev.shardwright.api.snapshot.ProvenRecovery;
 import static dev.shardwright.operator.metrics.MetricsText.labels;
 
 import dev.shardwright.api.ElasticCluster;
@@ -142,6 +143,16 @@ final class ResourceMetrics {
                     "When a drill of a SnapshotSchedule last found all documents, in seconds since 1970.",
                     SnapshotSchedule.class,
                     schedule -> latest(schedule, status -> Stream.of(status.lastProof()))),
+            new Metric<>(
+                    SCHEDULE + "proven_recovery_timestamp_seconds",
+                    "When a drill of a SnapshotSchedule last proved a recovery, in seconds since 1970.",
+                    SnapshotSchedule.class,
+                    schedule -> provenRecovery(schedule, proof -> Timestamps.parse(proof.at()).map(Instant::getEpochSecond))),
+            new Metric<>(
+                    SCHEDULE + "proven_recovery_duration_seconds",
+                    "How long the last proven recovery took, from the creation of its cluster until it served clients.",
+                    SnapshotSchedule.class,
+                    schedule -> provenRecovery(schedule, proof -> Optional.ofNullable(proof.seconds()))),
             new Metric<>(
                     SCHEDULE + "overdue_timestamp_seconds",
                     "When the last success is older than twice the time between two runs, in seconds since 1970.",
@@ -296,6 +307,12 @@ final class ResourceMetrics {
             SnapshotSchedule schedule, Function<SnapshotScheduleStatus, Stream<ScheduledRun>> runs) {
         return status(schedule).flatMap(runs).flatMap(run -> at(run).stream()).max(Comparator.naturalOrder()).stream()
                 .map(time -> new Sample(namesOfResource(schedule), time.getEpochSecond()));
+    }
+
+    private static Stream<Sample> provenRecovery(SnapshotSchedule schedule, Function<ProvenRecovery, Optional<Long>> field) {
+        return status(schedule)
+                .flatMap(status -> Optional.ofNullable(status.lastProvenRecovery()).flatMap(field).stream())
+                .map(value -> new Sample(namesOfResource(schedule), value));
     }
 
     private static Stream<Sample> overdue(SnapshotSchedule schedule) {

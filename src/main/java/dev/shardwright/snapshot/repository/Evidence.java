@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
@@ -46,10 +47,18 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
 
     /** A copy of a bucket has the same UUID, and directories of different clusters can have the same path. */
     private List<SnapshotRepository> affected() {
-        Optional<String> uuid = storage(used).uuid();
-        return statuses.list(used.getMetadata().getNamespace()).stream()
+        List<SnapshotRepository> all = statuses.list(used.getMetadata().getNamespace()).stream()
                 .filter(other -> Unreadable.in(other).isEmpty())
+                .toList();
+        // The repository of a drill shows no UUID while its cluster recovers.
+        SnapshotRepository original = all.stream()
+                .filter(other -> Labels.annotation(used, Labels.COPY_OF).equals(Optional.of(name(other))))
+                .findFirst()
+                .orElse(used);
+        Optional<String> uuid = storage(used).uuid().or(storage(original)::uuid);
+        return all.stream()
                 .filter(other -> name(other).equals(name(used))
+                        || name(other).equals(name(original))
                         || origin.equals(Optional.of(name(other)))
                         || (uuid.isPresent() && uuid.equals(storage(other).uuid())))
                 .filter(other -> Registration.of(other).hasPlaceOf(Registration.of(used)))

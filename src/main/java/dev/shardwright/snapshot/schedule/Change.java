@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -23,6 +25,9 @@ sealed interface Change {
 
     /** Takes a run out of the schedule, and so out of its retention. */
     record Exclude(Snapshot object) implements Change {}
+
+    /** Writes the progress or the result of a recovery into the Restore of its drill. */
+    record Report(Restore object, RestoreStatus status) implements Change {}
 
     record Delete(HasMetadata object, String why) implements Change {}
 

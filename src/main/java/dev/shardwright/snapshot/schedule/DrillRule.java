@@ -48,6 +48,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
         return new DrillRule(
                 next.times(),
                 late.<Change>map(l -> new Change.Delete(l.drill().restore(), l.why()))
+                        .or(() -> RecoveryDrillRule.of(view).flatMap(recovery -> recovery.report(now)))
                         .or(cluster::change)
                         .or(() -> isRestoring(view) ? Optional.empty() : cleanup)
                         .or(next::change)
@@ -63,7 +64,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
                 : new DrillRule(
                         times,
                         view.runForDrill()
-                                .map(run -> new Change.Create(DrillRun.create(view.schedule(), run.name(), due))));
+                                .map(run -> new Change.Create(DrillRun.create(view, run, due))));
     }
 
     private static Optional<String> blocker(ScheduleView view, String name, boolean isOpen) {

@@ -94,6 +94,12 @@ record DrillRun(Restore restore, Instant due) {
                         .isPresent();
     }
 
+    /** Whether a temporary object is of this drill, and not of another one of the schedule. */
+    boolean hasCreated(SnapshotSchedule schedule, HasMetadata object) {
+        return Ownership.by(schedule, object)
+                && Run.dueTime(schedule.getMetadata().getName(), object.getMetadata()).equals(Optional.of(due));
+    }
+
     String name() {
         return restore.getMetadata().getName();
     }
@@ -114,7 +120,7 @@ record DrillRun(Restore restore, Instant due) {
 
     /** Whether it may have changed the cluster. */
     boolean hasStarted() {
-        return status().map(RestoreStatus::startedAt).isPresent();
+        return status().filter(s -> s.startedAt() != null || s.step() == RestoreStatus.Step.Restoring).isPresent();
     }
 
     Optional<Instant> endedAt() {
@@ -131,11 +137,11 @@ record DrillRun(Restore restore, Instant due) {
     }
 
     /** Whether all documents were counted and their number is as expected. */
-    boolean isVerified() {
-        return endedAt().isPresent()
+    static boolean isVerified(Restore restore) {
+        return restore.hasFinished()
                 && restore.getSpec().verification() != Verification.None
                 && !restore.getSpec().dryRun()
-                && succeeded()
+                && Conditions.find(restore, "Succeeded")
                         .filter(c -> "True".equals(c.getStatus())
                                 && VERIFIED.stream().anyMatch(reason -> reason.isOf(c)))
                         .isPresent();
@@ -165,7 +171,18 @@ record DrillRun(Restore restore, Instant due) {
         return Optional.ofNullable(restore.getStatus());
     }
 
-    /** Creates the Restore of a drill. It overwrites nothing and counts the documents. */
+    /** Creates the Restore of a drill. A temporary cluster gets all indices by a recovery, which it only records. */
+    static Restore create(ScheduleView view, Run run, Instant due) {
+        Restore restore = create(view.schedule(), run.name(), due);
+        Drill drill = view.schedule().getSpec().drill();
+        if (drill.throwAwayCluster() != null
+                && (drill.indices().isEmpty() || Set.copyOf(drill.indices()).equals(Set.copyOf(RestoreSpec.EVERYTHING)))) {
+            restore.getMetadata().getAnnotations().put(Restore.OF_RECOVERY_POINT, String.valueOf(view.isRecoveryPoint(run)));
+        }
+        return restore;
+    }
+
+    /** Creates a Restore that overwrites nothing and counts the documents. */
     static Restore create(SnapshotSchedule schedule, String snapshot, Instant due) {
         String name = schedule.getMetadata().getName();
         Drill drill = schedule.getSpec().drill();

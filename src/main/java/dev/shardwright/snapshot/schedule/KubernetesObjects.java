@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -114,5 +116,10 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
                         status.conditions().stream().filter(c -> !c.getType().equals(Run.EXPIRED)), Stream.of(expired))
                 .toList();
         statuses.write(snapshot, status.toBuilder().conditions(conditions).build());
+    }
+
+    @Override
+    public void report(Restore restore, RestoreStatus status) {
+        new StatusApply<>(client, Restore::new).write(restore, status);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -192,9 +193,10 @@ final class RelatedResources {
                 context);
     }
 
-    /** Only the existence and the spec of a cluster are important for schedules, and not its status. */
+    /** Schedules wait for no status of a cluster, except for that of a drill. */
     private static boolean isOther(HasMetadata after, HasMetadata before) {
-        return !Objects.equals(
+        return Labels.isTrue(after, Labels.ISOLATED)
+                || !Objects.equals(
                         after.getMetadata().getGeneration(),
                         before.getMetadata().getGeneration())
                 || !Objects.equals(

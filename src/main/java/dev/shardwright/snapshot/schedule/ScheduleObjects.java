@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -35,4 +37,7 @@ interface ScheduleObjects {
 
     /** Writes the condition {@link Run#EXPIRED} to a Snapshot. */
     void expire(Snapshot snapshot, Reason reason, String message);
+
+    /** Writes the status of a Restore that only records a drill. */
+    void report(Restore restore, RestoreStatus status);
 }

@@ -48,7 +48,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 view.runs().stream().filter(Run::isBad).findFirst().map(ScheduleReport::entry),
                 before.map(SnapshotScheduleStatus::lastFailure));
         Optional<ScheduledRun> proof =
-                newer(ended(DrillRun::isVerified), before.map(SnapshotScheduleStatus::lastProof));
+                newer(ended(drill -> DrillRun.isVerified(drill.restore())), before.map(SnapshotScheduleStatus::lastProof));
         int inDoubt = (int) view.runs().stream()
                 .filter(run -> run.isGood() && view.trust(run).isInDoubt())
                 .count();
@@ -61,6 +61,10 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                 failure.orElse(null),
                 runs.skipped().orElse(null),
                 proof.orElse(null),
+                RecoveryDrillRule.of(view)
+                        .flatMap(RecoveryDrillRule::proof)
+                        .or(() -> before.map(SnapshotScheduleStatus::lastProvenRecovery))
+                        .orElse(null),
                 failedDrill(before.map(SnapshotScheduleStatus::lastFailedDrill), proof)
                         .orElse(null),
                 drills.skipped().orElse(null),
@@ -77,7 +81,7 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
     /** A skipped drill never hides a failure that no later drill has answered. */
     private Optional<ScheduledRun> failedDrill(Optional<ScheduledRun> known, Optional<ScheduledRun> proof) {
         Optional<ScheduledRun> failed = newer(
-                ended(drill -> !drill.isVerified() && !drill.lackedRoom()),
+                ended(drill -> !DrillRun.isVerified(drill.restore()) && !drill.lackedRoom()),
                 known.filter(drill -> !String.valueOf(drill.message()).startsWith(RecordedTimes.SKIPPED)));
         return failed.isPresent() && newer(failed, proof).equals(failed)
                 ? failed

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
@@ -123,6 +124,17 @@ record ScheduleView(
                                 && run.nameInRepository().equals(Optional.of(name)))
                         .findFirst())
                 .or(this::newestGood);
+    }
+
+    /** Whether spec.restoreFrom of the cluster would take this run now, without a question. */
+    boolean isRecoveryPoint(Run run) {
+        return cluster()
+                .map(ElasticCluster::getStatus)
+                .map(ElasticClusterStatus::recoveryPoint)
+                .filter(point -> point.outcome() == RecoveryPoint.Outcome.Restores
+                        && run.repository().equals(point.repository()))
+                .flatMap(point -> run.nameInRepository().filter(name -> name.equals(point.snapshot())))
+                .isPresent();
     }
 
     private Optional<RecoveryPoint> recoveryPoint() {

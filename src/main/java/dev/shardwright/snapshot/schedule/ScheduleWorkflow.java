@@ -91,6 +91,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
             switch (change) {
                 case Change.Create(var object) -> objects.create(run.resource(), object);
                 case Change.Delete(var object, var why) -> objects.delete(run.resource(), object, why);
+                case Change.Report(var restore, var status) -> objects.report(restore, status);
                 case Change.Exclude(var snapshot) -> objects.exclude(snapshot);
                 case Change.Inherit(var repository, var earlier) -> inherit(repository, earlier);
                 case Change.DeleteSnapshot deletion -> deleteSnapshot(deletion);

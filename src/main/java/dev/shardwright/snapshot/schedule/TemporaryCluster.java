@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.kubernetes.Labels;
+import java.util.stream.Stream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
@@ -39,10 +42,15 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     /** The time for the cluster to form, and for its repository to become ready. */
     private static final Duration PREPARATION = Duration.ofHours(1);
 
-    static TemporaryCluster of(ScheduleView view) {
-        Optional<DrillRun> drill = view.drills().stream()
+    /** The drill that needs the cluster now. */
+    static Optional<DrillRun> drill(ScheduleView view) {
+        return view.drills().stream()
                 .filter(d -> d.prefix().isEmpty() && d.isInProgress())
                 .findFirst();
+    }
+
+    static TemporaryCluster of(ScheduleView view) {
+        Optional<DrillRun> drill = drill(view);
         if (drill.isPresent()) {
             // Missing objects are not created again after the start: the Restore then fails.
             return new TemporaryCluster(
@@ -61,6 +69,13 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         if (obstacle.isPresent()) {
             return Optional.of(new Change.Delete(drill.restore(), obstacle.get()));
         }
+        // A Restore that has lost its status runs again, and can find the objects of a later drill.
+        Optional<HasMetadata> ofAnother = Stream.<HasMetadata>concat(repository(view).stream(), cluster(view).stream())
+                .filter(object -> !drill.hasCreated(view.schedule(), object))
+                .findFirst();
+        if (ofAnother.isPresent()) {
+            return deletion(ofAnother);
+        }
         if (cluster(view).isEmpty()) {
             return Optional.of(new Change.Create(createCluster(view, drill.due())));
         }
@@ -70,14 +85,24 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     }
 
     /**
-     * A drill that waits for its repository.
+     * A drill that waits for its repository, or whose recovery does not go on.
      *
      * @param until when it is ended, because it would keep its cluster running and all later drills from starting
      * @param why the message for the status
      */
-    record Unprepared(DrillRun drill, Instant until, String why) {}
+    record Unprepared(DrillRun drill, Instant until, String why) {
+        /** The clock of the API server can be behind that of the operator. */
+        static Unprepared since(Instant start, DrillRun drill, String why) {
+            return new Unprepared(drill, (start.isAfter(drill.due()) ? start : drill.due()).plus(PREPARATION), why);
+        }
+    }
 
     static Optional<Unprepared> unprepared(ScheduleView view) {
+        Optional<RecoveryDrillRule> recovery = RecoveryDrillRule.of(view);
+        if (recovery.isPresent()) {
+            String why = "the recovery of the temporary cluster did not go on within an hour: " + recovery.get().waitsFor();
+            return recovery.get().idleSince().map(start -> Unprepared.since(start, recovery.get().drill(), why));
+        }
         Optional<SnapshotRepository> repository =
                 repository(view).filter(r -> DrillRun.isCreatedBy(view.schedule(), r));
         Optional<Instant> created =
@@ -86,13 +111,11 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         if (created.isEmpty() || blocker.isEmpty()) {
             return Optional.empty();
         }
-        return view.drills().stream()
-                .filter(d -> d.prefix().isEmpty() && d.isInProgress() && !d.hasStarted())
-                .findFirst()
-                .map(drill -> new Unprepared(
+        return drill(view)
+                .filter(drill -> !drill.hasStarted())
+                .map(drill -> Unprepared.since(
+                        created.get(),
                         drill,
-                        // The clock of the API server can be behind that of the operator.
-                        (created.get().isAfter(drill.due()) ? created.get() : drill.due()).plus(PREPARATION),
                         "the temporary cluster could not read the snapshots within an hour: " + blocker.get()));
     }
 
@@ -143,11 +166,11 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                 .findFirst();
     }
 
-    private static Optional<ElasticCluster> cluster(ScheduleView view) {
+    static Optional<ElasticCluster> cluster(ScheduleView view) {
         return ScheduleView.named(RunName.temporary(view.name()), view.all().clusters());
     }
 
-    private static Optional<SnapshotRepository> repository(ScheduleView view) {
+    static Optional<SnapshotRepository> repository(ScheduleView view) {
         return ScheduleView.named(RunName.temporary(view.name()), view.all().repositories());
     }
 
@@ -160,6 +183,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
         String name = RunName.temporary(view.name());
         SnapshotRepository repository = new SnapshotRepository();
         repository.setMetadata(DrillRun.metadata(view.schedule(), name, due));
+        repository.getMetadata().getAnnotations().put(Labels.COPY_OF, view.repositoryName());
         repository.setSpec(TemporaryRepository.of(view).spec(name));
         return repository;
     }
@@ -172,6 +196,10 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                 view.schedule().getSpec().drill().throwAwayCluster(),
                 view.cluster().orElseThrow(),
                 TemporaryRepository.of(view).otherAzureClients()));
+        RecoveryDrillRule.of(view).flatMap(RecoveryDrillRule::restoreFrom).ifPresent(from -> {
+            cluster.getMetadata().getAnnotations().put(Labels.ISOLATED, "true");
+            cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec()).restoreFrom(from).build());
+        });
         return cluster;
     }
 

@@ -81,6 +81,8 @@ class MetricsEndpointTest {
                         "shardwright_snapshot_schedule_kept" + labels + 3,
                         "shardwright_snapshot_schedule_last_success_timestamp_seconds" + labels + 1795312860,
                         "shardwright_snapshot_schedule_last_failure_timestamp_seconds" + labels + 1795226400,
+                        "shardwright_snapshot_schedule_proven_recovery_timestamp_seconds" + labels + 1794719340,
+                        "shardwright_snapshot_schedule_proven_recovery_duration_seconds" + labels + 540,
                         "shardwright_snapshot_schedule_last_proof_timestamp_seconds" + labels + 1794719340)
                 .contains(
                         "shardwright_snapshot_schedule_overdue_timestamp_seconds{namespace=\"prod\",name=\"nightly\","

@@ -79,6 +79,7 @@ final class ServedMetrics implements AutoCloseable {
               lastFailure: {name: b, at: "2026-11-20T02:01:00Z"}
               lastMissed: {name: c, at: "2026-11-21T02:00:00Z"}
               lastProof: {name: d, at: "2026-11-15T05:09:00Z"}
+              lastProvenRecovery: {name: d, at: "2026-11-15T05:09:00Z", seconds: 540}
             """;
     private static final String CONTENT = """
             apiVersion: shardwright.dev/v1alpha1

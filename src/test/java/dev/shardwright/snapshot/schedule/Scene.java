@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.snapshot.Restore;
@@ -159,6 +161,40 @@ final class Scene {
                 .conditions(List.of(condition("Succeeded", succeeded, reason)))
                 .build());
         return restore;
+    }
+
+    /** A Restore that the recovery of a cluster has created. */
+    Restore attempt(ElasticCluster cluster) {
+        String name = Restore.recoveryPrefix("nightly-drill") + uids;
+        Restore attempt = restore(name, "clusterRef: {name: nightly-drill}");
+        attempt.setMetadata(Ownership.metadata(cluster, name).build());
+        return attempt;
+    }
+
+    /** Sets the state of the recovery of a cluster, and its condition Ready. */
+    static void recovery(ElasticCluster cluster, String state, Restore attempt, String ready, String since) {
+        cluster.setStatus(Serialization.unmarshal("""
+                recovery: {state: %s, restore: %s, message: is back}
+                conditions: [{type: Ready, status: '%s', message: waits, lastTransitionTime: '%s'}]
+                """.formatted(state, attempt.getMetadata().getName(), ready, since), ElasticClusterStatus.class));
+    }
+
+    /** Makes a change of a drill. */
+    void make(Change change, String now) {
+        HasMetadata object = change.object();
+        if (change instanceof Change.Report(var restore, var status)) {
+            restore.setStatus(status);
+        } else if (change instanceof Change.Delete) {
+            List.of(restores, repositories, clusters).forEach(all -> all.remove(object));
+        } else {
+            object.getMetadata().setCreationTimestamp(now);
+            switch (identify(object, object.getMetadata().getName())) {
+                case Restore restore -> restores.add(restore);
+                case SnapshotRepository repository -> repositories.add(repository);
+                case ElasticCluster cluster -> clusters.add(cluster);
+                default -> throw new AssertionError(change);
+            }
+        }
     }
 
     /** A Restore that does not belong to the schedule. */

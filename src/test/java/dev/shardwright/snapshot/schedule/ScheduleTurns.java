@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -65,5 +66,10 @@ public record ScheduleTurns(BackupNamespace namespace) implements ScheduleObject
     @Override
     public void expire(Snapshot snapshot, Reason reason, String message) {
         namespace.operator.kubernetes(() -> Scene.expired(snapshot, reason.name()));
+    }
+
+    @Override
+    public void report(Restore restore, RestoreStatus status) {
+        throw new AssertionError(restore);
     }
 }

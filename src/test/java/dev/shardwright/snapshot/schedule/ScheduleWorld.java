@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -103,5 +105,10 @@ class ScheduleWorld extends SimulatedResource<SnapshotSchedule, SnapshotSchedule
     @Override
     public void expire(Snapshot snapshot, Reason reason, String message) {
         throw new AssertionError(snapshot);
+    }
+
+    @Override
+    public void report(Restore restore, RestoreStatus status) {
+        throw new AssertionError(restore);
     }
 }

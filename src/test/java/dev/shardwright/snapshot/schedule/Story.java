@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -65,6 +67,7 @@ final class Story extends ScheduleWorld {
         DRILL,
         PROOF,
         DRILL_FAILED,
+        RECOVERY_ENDED,
         SCRATCH_DELETED,
         DRILL_RESOURCES_DELETED
     }
@@ -151,9 +154,10 @@ final class Story extends ScheduleWorld {
             spec.append(random.nextBoolean() ? ", maxCount: " + (Math.max(1, least) + random.nextInt(3)) : "")
                     .append("}\n");
         }
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(4)) {
             case 0 -> spec.toString();
             case 1 -> spec + "drill: {schedule: 45 */4 * * *, scratchIndices: {}}\n";
+            case 2 -> spec + "drill: {schedule: 45 */4 * * *, indices: [a], throwAwayCluster: {storage: {size: 1Gi}}}\n";
             default -> spec + "drill: {schedule: 45 */4 * * *, throwAwayCluster: {storage: {size: 1Gi}}}\n";
         };
     }
@@ -231,8 +235,10 @@ final class Story extends ScheduleWorld {
                 isChanged = true;
             }
         }
-        for (Restore restore : scene.restores) {
-            if (restore.getStatus() == null && random(4)) {
+        for (Restore restore : List.copyOf(scene.restores)) {
+            if (restore.onlyRecordsDrill()) {
+                advanceRecovery(restore);
+            } else if (restore.getStatus() == null && random(4)) {
                 Scene.end(restore, now.toString(), null, "Unknown", "Restoring");
                 isChanged = true;
                 if (restore.getSpec().rename() != null) {
@@ -254,6 +260,34 @@ final class Story extends ScheduleWorld {
                 isChanged = true;
             }
         }
+    }
+
+    /** Lets the recovery of the temporary cluster end. */
+    private void advanceRecovery(Restore drill) {
+        ElasticCluster temporary = scene.clusters.getLast();
+        if (drill.getStatus() == null || ended(drill) || temporary.getStatus() != null || !random(3)) {
+            return;
+        }
+        boolean proof = random(2);
+        String result = proof ? "True" : "False";
+        Restore attempt = Scene.end(
+                scene.attempt(temporary), now.toString(), now.toString(), result, proof ? "Verified" : "CountMismatch");
+        Scene.recovery(temporary, proof ? "Restored" : "Waiting", attempt, result, now.toString());
+        if (proof) {
+            proven.add(name(drill));
+        }
+        isChanged = true;
+    }
+
+    @Override
+    public void report(Restore restore, RestoreStatus status) {
+        operator.kubernetes(() -> {
+            restore.setStatus(status);
+            if (restore.hasFinished()) {
+                events.add(Event.RECOVERY_ENDED);
+            }
+            return restore;
+        });
     }
 
     /** The Restore of a drill has restored an index. */
@@ -458,7 +492,7 @@ final class Story extends ScheduleWorld {
                 assertThat(scene.snapshots.remove(snapshot)).isTrue();
             }
             case Restore restore -> {
-                assertThat(ended(restore) || restore.getStatus() == null)
+                assertThat(ended(restore) || restore.getStatus() == null || restore.onlyRecordsDrill())
                         .as("a drill that has started, seed %s", seed)
                         .isTrue();
                 assertThat(scene.restores.remove(restore)).isTrue();
@@ -471,6 +505,7 @@ final class Story extends ScheduleWorld {
                         .as("the drill is still running, seed %s", seed)
                         .allMatch(Story::ended);
                 events.add(Event.DRILL_RESOURCES_DELETED);
+                scene.restores.removeIf(attempt -> Ownership.by(gone, attempt));
                 assertThat(
                                 gone instanceof ElasticCluster
                                         ? scene.clusters.remove(gone)
