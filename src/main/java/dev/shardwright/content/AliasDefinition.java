@@ -9,7 +9,7 @@ import java.util.List;
 final class AliasDefinition {
     static final String WRITE_INDEX = "is_write_index";
 
-    private static final String FILTER = "filter";
+    static final String FILTER = "filter";
     private static final List<String> ROUTINGS = List.of("index_routing", "search_routing");
     private static final List<String> OPTIONS =
             List.of(FILTER, WRITE_INDEX, "is_hidden", "index_routing", "search_routing");

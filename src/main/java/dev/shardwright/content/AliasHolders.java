@@ -67,6 +67,14 @@ record AliasHolders(OwnerRule owners, Declared declared, Observed.Indices indice
         return owners.own().entries().values().stream().anyMatch(entry -> AliasRule.hasHad(entry, alias));
     }
 
+    /** Whether this resource or another one declares the alias on the index. */
+    boolean isDeclaredByAny(String index, String alias) {
+        return !declaration(index, alias).isMissingNode()
+                || owners.others().stream()
+                        .flatMap(rival -> rival.entry(Section.Indices.named(index)).stream())
+                        .anyMatch(entry -> AliasRule.hasHad(entry, alias));
+    }
+
     boolean isOfRival(String index) {
         return owners.others().stream()
                 .anyMatch(rival -> rival.entry(Section.Indices.named(index)).isPresent());

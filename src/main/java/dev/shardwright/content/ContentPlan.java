@@ -32,11 +32,12 @@ record ContentPlan(
 
         Map<ObjectId, Entry> entries = new TreeMap<>();
         decisions.forEach((id, decision) -> decision.entry().ifPresent(entry -> entries.put(id, entry)));
-        return new ContentPlan(
+        ContentPlan plan = new ContentPlan(
                 OrderRule.sorted(all(decisions, Decision::changes), declared, observed),
                 all(decisions, Decision::problems),
                 all(decisions, Decision::warnings),
                 owners.own().with(entries));
+        return new RestoredAliasRule(new AliasHolders(owners, declared, observed.indices())).guard(plan);
     }
 
     private static <T> List<T> all(Map<ObjectId, Decision> decisions, Function<Decision, List<T>> part) {

@@ -25,9 +25,17 @@ import java.util.stream.Stream;
  * @param released whether the resource was deleted. Others may then adopt its objects, and it can continue if it comes back
  * @param origin the resource that has written it last; null if that is not known
  * @param entries by the text of the {@link ObjectId}
+ * @param guardedAliases the aliases that the spec had after a recovery, until they are where it declares them. See
+ *     {@link RestoredAliasRule}
  */
 record ContentRecord(
-        String owner, String since, String clusterUuid, boolean released, Origin origin, Map<String, Entry> entries) {
+        String owner,
+        String since,
+        String clusterUuid,
+        boolean released,
+        Origin origin,
+        Map<String, Entry> entries,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> guardedAliases) {
     private static final String PREFIX = "content-";
     private static final int LONGEST_OWNER = 150;
 
@@ -97,6 +105,7 @@ record ContentRecord(
     ContentRecord {
         since = Objects.requireNonNullElse(since, "");
         entries = Collections.unmodifiableMap(new TreeMap<>(Copies.of(entries)));
+        guardedAliases = Copies.of(guardedAliases);
     }
 
     /** The name of the mark of a resource. A namespace has no dot, so two resources never have the same. */
@@ -147,28 +156,32 @@ record ContentRecord(
     ContentRecord with(Map<ObjectId, Entry> next) {
         Map<String, Entry> byText = new TreeMap<>();
         next.forEach((id, entry) -> byText.put(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, false, origin, byText);
+        return new ContentRecord(owner, since, clusterUuid, false, origin, byText, guardedAliases);
     }
 
     /** A copy of this record with this entry for each of the objects that has none. */
     ContentRecord including(Collection<ObjectId> ids, Entry entry) {
         Map<String, Entry> all = new TreeMap<>(entries);
         ids.forEach(id -> all.putIfAbsent(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, released, origin, all);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, all, guardedAliases);
     }
 
     ContentRecord without(Predicate<ObjectId> unwanted) {
         Map<String, Entry> rest = new TreeMap<>(entries);
         ids().stream().filter(unwanted).forEach(id -> rest.remove(id.toString()));
-        return new ContentRecord(owner, since, clusterUuid, released, origin, rest);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, rest, guardedAliases);
+    }
+
+    ContentRecord guarding(List<String> aliases) {
+        return new ContentRecord(owner, since, clusterUuid, released, origin, entries, aliases);
     }
 
     ContentRecord release() {
-        return new ContentRecord(owner, since, clusterUuid, true, origin, entries);
+        return new ContentRecord(owner, since, clusterUuid, true, origin, entries, guardedAliases);
     }
 
     ContentRecord from(Origin writer) {
-        return new ContentRecord(owner, since, clusterUuid, released, writer, entries);
+        return new ContentRecord(owner, since, clusterUuid, released, writer, entries, guardedAliases);
     }
 
     /** A restore of the global state brings the records of the cluster that the snapshot is from. */

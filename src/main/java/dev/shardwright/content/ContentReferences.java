@@ -10,6 +10,9 @@ import java.util.Set;
 interface ContentReferences {
     LinkState cluster(ClusterContent content);
 
+    /** The UUID of the ElasticCluster, if it is known without a request; empty for an external cluster. */
+    Optional<String> clusterUuid(ClusterContent content);
+
     /** Whether the resource can never reach its cluster again, by the answer of the API server. */
     boolean isClusterGone(ClusterContent content);
 
@@ -20,7 +23,7 @@ interface ContentReferences {
     boolean hasSibling(ClusterContent content, String name);
 
     /** The Restore or Migration to wait for, by the answer of the API server. */
-    Optional<RestoreRule.Wait> restore(ClusterContent content);
+    Optional<RestoreRule.Wait> restore(ClusterContent content, boolean isRecovered);
 
     /** The names of the roles in the files of the nodes; none for an external cluster. */
     Set<String> fileRoles(ClusterContent content);

@@ -86,7 +86,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             return;
         }
         Optional<RestoreRule.Wait> restore =
-                plan.changes().isEmpty() ? Optional.empty() : references.restore(run.resource());
+                plan.changes().isEmpty() ? Optional.empty() : restore();
         if (restore.map(RestoreRule.Wait::onlyIndices).orElse(true)) {
             UnaryOperator<ContentPlan> allowed = all -> restore.isPresent() ? all.withoutIndices() : all;
             if (!allowed.apply(plan).changes().isEmpty()) {
@@ -107,6 +107,10 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             UnaryOperator<ContentPlan> allowed) {
         ContentPlan plan = allowed.apply(first);
         boolean claimsMore = records.claimsMore(plan.record());
+        if (records.isFirstAfterRecovery()) {
+            // Once the status names this cluster, the restored record no longer counts.
+            records.write(plan.record());
+        }
         if (claimsMore || isNewSpec()) {
             run.write(report().applying(declared, plan));
         }
@@ -119,7 +123,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         }
         ContentWriter writer = new ContentWriter(cluster);
         try {
-            writer.apply(plan, () -> references.restore(run.resource()).isEmpty());
+            writer.apply(plan, () -> restore().isEmpty());
         } catch (WaitingException e) {
             reportChanges(writer.made());
             throw e;
@@ -130,6 +134,10 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         Observed after = reader.reread(changed, declared, plan.record(), observed);
         return ContentPlan.of(declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
                 .withFailures(writer.failures());
+    }
+
+    private Optional<RestoreRule.Wait> restore() {
+        return references.restore(run.resource(), records.isRecovered());
     }
 
     private boolean isNewSpec() {

@@ -30,10 +30,18 @@ record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, 
 
     private static final Entry UNKNOWN_PAST = Entry.APPLIED.noting(List.of(OUT_OF_REACH));
 
+    static boolean isOutOfReach(Entry entry) {
+        return entry.seen().contains(OUT_OF_REACH);
+    }
+
+    static boolean hasRolledOver(Entry entry) {
+        return entry.seen().stream().anyMatch(note -> note.startsWith(ROLLED_OVER));
+    }
+
     /** Whether the settings of an index show all that is declared, so that its mappings need not be read. */
     static boolean needsOnlySettings(JsonNode body, Entry entry) {
         return entry.isApplied()
-                && !entry.seen().contains(OUT_OF_REACH)
+                && !isOutOfReach(entry)
                 && body.path("mappings").isEmpty()
                 && !Bodies.indexSettings(body.path("settings")).containsKey(StoredIndex.ROUTING_SHARDS);
     }

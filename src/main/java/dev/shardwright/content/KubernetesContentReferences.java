@@ -4,6 +4,7 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.Realms;
 import dev.shardwright.cluster.StoredRoles;
 import dev.shardwright.connection.ClusterLink;
@@ -59,6 +60,11 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     }
 
     @Override
+    public Optional<String> clusterUuid(ClusterContent content) {
+        return link.entry(content, content.getSpec()).flatMap(ClusterDirectory.Entry::clusterUuid);
+    }
+
+    @Override
     public boolean isClusterGone(ClusterContent content) {
         return link.isDeleted(content, content.getSpec());
     }
@@ -86,9 +92,10 @@ final class KubernetesContentReferences implements ContentReferences, WorkflowRe
     }
 
     @Override
-    public Optional<RestoreRule.Wait> restore(ClusterContent content) {
+    public Optional<RestoreRule.Wait> restore(ClusterContent content, boolean isRecovered) {
         return RestoreRule.waitFor(
                 content.getSpec(),
+                isRecovered,
                 client.resources(Restore.class)
                         .inNamespace(namespace(content))
                         .list()

@@ -1,8 +1,10 @@
 package dev.shardwright.content;
 
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.content.ContentRecord.Entry;
 import dev.shardwright.content.ContentRecord.Origin;
@@ -20,6 +22,8 @@ final class RecordStore {
     private final TargetCluster cluster;
     private final ContentReferences references;
     private Optional<ContentRecord> stored = Optional.empty();
+    private boolean isRecovered;
+    private boolean isFirstAfterRecovery;
 
     RecordStore(TargetCluster cluster, ContentReferences references) {
         this.cluster = cluster;
@@ -34,12 +38,14 @@ final class RecordStore {
                 references.kubernetesClusterId(),
                 resource.getUid(),
                 content.getSpec().external() != null);
-        List<ContentRecord> all = ContentRecord.in(cluster.require(DataApi::marks));
-        Optional<String> uuid = clusterUuid(all, content.getStatus());
+        Map<String, String> marks = cluster.require(DataApi::marks);
+        List<ContentRecord> all = ContentRecord.in(marks);
+        Optional<String> uuid = clusterUuid(all, content);
         Optional<ContentRecord> found =
                 all.stream().filter(record -> record.owner().equals(owner)).findFirst();
+        boolean hasRecord = found.isPresent() && !found.get().isOfOtherCluster(uuid);
         ContentRecord own;
-        if (found.isPresent() && !found.get().isOfOtherCluster(uuid)) {
+        if (hasRecord) {
             ContentRecord record = found.get();
             own = continued(record, origin);
             // A new UID alone is not worth a write.
@@ -47,32 +53,64 @@ final class RecordStore {
                     && origin.kubernetes().equals(record.origin().kubernetes());
             stored = Optional.of(isOfThisKubernetes ? record.from(origin) : record);
         } else {
-            own = new ContentRecord(owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of());
+            own = new ContentRecord(owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of(), List.of());
             stored = found.map(ContentRecord::release);
         }
         List<ContentRecord> others = all.stream()
                 .filter(record -> !record.owner().equals(owner) && !record.isOfOtherCluster(uuid))
                 .filter(record -> !record.released() && mayExist(record, content))
                 .toList();
-        List<String> predecessors = all.stream()
-                .filter(record -> record.isOfOtherCluster(uuid))
-                .map(ContentRecord::owner)
-                .filter(other -> other.endsWith("/" + resource.getName()))
+        List<ContentRecord> predecessors = all.stream()
+                .filter(record -> record.isOfOtherCluster(uuid) && record.owner().endsWith("/" + resource.getName()))
                 .toList();
+        isRecovered = hasMarkOfRecovery(content, marks) || all.stream().anyMatch(record -> record.isOfOtherCluster(uuid));
+        isFirstAfterRecovery = isRecovered && !hasRecord && !uuid.equals(uuidInStatus(content));
+        if (isFirstAfterRecovery) {
+            own = new RestoredRecordRule(content, own, predecessors).continued(existingIndices(content), others);
+        }
         return new OwnerRule(
                 withStatus(own, content.getStatus()),
                 others,
-                predecessors,
+                predecessors.stream().map(ContentRecord::owner).toList(),
                 content.getSpec().existing());
     }
 
-    /** The cluster is asked unless the status and all records agree. */
-    private Optional<String> clusterUuid(List<ContentRecord> all, ClusterContentStatus status) {
-        String known = status == null ? null : status.clusterUUID();
-        if (known != null && !all.isEmpty() && all.stream().allMatch(record -> known.equals(record.clusterUuid()))) {
-            return Optional.of(known);
-        }
-        return cluster.ask(DataApi::identity).clusterUuid();
+    /** Whether the last read has shown that the cluster was restored from the snapshot of another one. */
+    boolean isRecovered() {
+        return isRecovered;
+    }
+
+    /** Whether the resource had neither a record nor a status of that cluster then. */
+    boolean isFirstAfterRecovery() {
+        return isFirstAfterRecovery;
+    }
+
+    private static boolean hasMarkOfRecovery(ClusterContent content, Map<String, String> marks) {
+        ClusterRef own = content.getSpec().clusterRef();
+        return own != null
+                && marks.keySet().stream().anyMatch(name -> name.startsWith("restore-" + Restore.recoveryPrefix(own.name())));
+    }
+
+    private Set<String> existingIndices(ClusterContent content) {
+        List<String> names = List.copyOf(Declared.of(content.getSpec()).in(Section.Indices).keySet());
+        return names.isEmpty()
+                ? Set.of()
+                : cluster.require(api -> api.contentApi().indices(names)).keySet();
+    }
+
+    /** The status and a record alone are not enough: after a recovery, both have the UUID of the lost cluster. */
+    private Optional<String> clusterUuid(List<ContentRecord> all, ClusterContent content) {
+        Optional<String> known = uuidInStatus(content);
+        boolean isConfirmed = known.isPresent()
+                && known.equals(references.clusterUuid(content))
+                && all.stream().anyMatch(record -> known.get().equals(record.clusterUuid()));
+        return isConfirmed
+                ? known
+                : cluster.ask(DataApi::identity).clusterUuid();
+    }
+
+    private static Optional<String> uuidInStatus(ClusterContent content) {
+        return Optional.ofNullable(content.getStatus()).map(ClusterContentStatus::clusterUUID);
     }
 
     /** What a deleted resource in another Kubernetes cluster has left is not ours to remove. */
@@ -111,9 +149,10 @@ final class RecordStore {
                 .including(status.indices().stream().map(Section.Indices::named).toList(), Entry.APPLIED);
     }
 
-    /** Writes the record if it differs from the one in the cluster. One without entries is deleted. */
+    /** Writes the record if it differs from the one in the cluster. An empty one is deleted. */
     void write(ContentRecord record) {
-        Optional<ContentRecord> next = record.entries().isEmpty() ? Optional.empty() : Optional.of(record);
+        boolean isEmpty = record.entries().isEmpty() && record.guardedAliases().isEmpty();
+        Optional<ContentRecord> next = isEmpty ? Optional.empty() : Optional.of(record);
         if (next.equals(stored)) {
             return;
         }

@@ -5,6 +5,7 @@ import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.kubernetes.status.Conditions;
 import java.util.Comparator;
 import java.util.List;
@@ -22,12 +23,18 @@ final class RestoreRule {
      */
     record Wait(String message, boolean onlyIndices) {}
 
-    /** @param restores and migrations: those in the namespace of the resource */
-    static Optional<Wait> waitFor(HasCluster cluster, List<Restore> restores, List<Migration> migrations) {
+    /**
+     * What the resource must wait for.
+     *
+     * @param isRecovered whether the cluster has got its data from a recovery
+     * @param restores and migrations: those in the namespace of the resource
+     */
+    static Optional<Wait> waitFor(HasCluster cluster, boolean isRecovered, List<Restore> restores, List<Migration> migrations) {
         return Stream.concat(
                         restores.stream()
                                 .filter(restore -> !restore.hasFinished()
-                                        && !restore.getSpec().dryRun())
+                                        && !restore.getSpec().dryRun()
+                                        && !isLeftOver(restore, isRecovered))
                                 .filter(restore -> target(restore)
                                         .map(cluster.clusterName()::equals)
                                         .orElse(true))
@@ -44,6 +51,16 @@ final class RestoreRule {
                                         "Migration " + migration.getMetadata().getName(),
                                         Conditions.isTrue(migration, "Stalled"))))
                 .min(Comparator.comparing(Wait::onlyIndices).thenComparing(Wait::message));
+    }
+
+    /**
+     * Whether a Restore cannot start, as one that has stayed in Git after its work. Without a recovery, one that lacks only
+     * its repository may be what brings the data back, so empty indices must not take its place.
+     */
+    private static boolean isLeftOver(Restore restore, boolean isRecovered) {
+        boolean isStalled = Conditions.isTrue(restore, "Stalled");
+        boolean lacksSnapshot = Conditions.in(restore).stream().anyMatch(SnapshotReason.SnapshotMissing::isOf);
+        return !restore.runs() && (isRecovered ? (isStalled || lacksSnapshot) : (isStalled && lacksSnapshot));
     }
 
     /**

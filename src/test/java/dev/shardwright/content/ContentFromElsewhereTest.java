@@ -76,18 +76,14 @@ class ContentFromElsewhereTest {
     }
 
     @Test
-    void aRestoredRecordOfTheSameNameDecidesNothing() {
-        ContentWorld world = new ContentWorld(OURS + "indices: {i: {}, missing: {}}");
+    void aRestoredRecordOfANamesakeRemovesNothing() {
+        ContentWorld world = new ContentWorld(OURS);
         world.settle();
         asIfRestored(world);
-        world.content.indices.remove("missing");
 
-        assertThat(world.comeBack()
-                        .edit("deletionPolicy: Delete\nindices: {missing: {}}")
-                        .settle())
-                .containsExactly("create missing");
-        assertThat(world.status().clusterUUID()).isEqualTo(FakeElasticsearch.UUID);
-        world.assertIdle();
+        ContentWorld namesake = world.namesake(EXTERNAL + THEIRS);
+        assertThat(namesake.settle()).containsExactly("put Pipeline theirs");
+        namesake.assertIdle();
     }
 
     @Test

@@ -156,6 +156,11 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
     }
 
     @Override
+    public Optional<String> clusterUuid(ClusterContent unused) {
+        return Optional.ofNullable(status()).map(ClusterContentStatus::clusterUUID);
+    }
+
+    @Override
     public boolean isClusterGone(ClusterContent unused) {
         return false;
     }
@@ -171,7 +176,7 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
     }
 
     @Override
-    public Optional<RestoreRule.Wait> restore(ClusterContent unused) {
+    public Optional<RestoreRule.Wait> restore(ClusterContent unused, boolean isRecovered) {
         return Optional.empty();
     }
 

@@ -41,7 +41,7 @@ class ContentSimulationTest {
     }
 
     /** Runs until the operator is killed at this request. Returns false if it needs fewer. */
-    private static boolean killAt(ContentWorld world, int request, RequestOutcome how) {
+    static boolean killAt(ContentWorld world, int request, RequestOutcome how) {
         int[] left = {request};
         world.operator.outcomes = receiver -> {
             if (--left[0] != 0) {

@@ -230,6 +230,11 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     }
 
     @Override
+    public Optional<String> clusterUuid(ClusterContent resource) {
+        return resource.getSpec().external() == null ? Optional.of(FakeElasticsearch.UUID) : Optional.empty();
+    }
+
+    @Override
     public boolean isClusterGone(ClusterContent resource) {
         return operator.kubernetes(() -> isClusterGone);
     }
@@ -245,8 +250,8 @@ final class ContentWorld extends SimulatedResource<ClusterContent, ClusterConten
     }
 
     @Override
-    public Optional<RestoreRule.Wait> restore(ClusterContent resource) {
-        return operator.kubernetes(() -> RestoreRule.waitFor(resource.getSpec(), restores, migrations));
+    public Optional<RestoreRule.Wait> restore(ClusterContent resource, boolean isRecovered) {
+        return operator.kubernetes(() -> RestoreRule.waitFor(resource.getSpec(), isRecovered, restores, migrations));
     }
 
     @Override

@@ -61,6 +61,12 @@ public enum ContentReason implements ExplainedReason {
             "False",
             "a static setting or the mapping of a field differs from the index. The operator never replaces or closes an index",
             "revert the change, or [move to a new index](cluster-content.md#reindex-into-a-new-index)"),
+    ReindexNeeded(
+            AtOnce,
+            "False",
+            "after a recovery, the spec would move an alias from restored documents to an index that may lack them. The"
+                    + " alias stays, and the rest is applied",
+            "[repeat the reindex, or accept the index](cluster-content.md#after-a-recovery)"),
     PrivilegeMissing(
             AtOnce,
             "False",
