@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kubectl shardwright} with a real kubectl and API server. */
 class KubectlPluginTest {
@@ -396,6 +398,19 @@ class KubectlPluginTest {
                 .contains("user = \"elastic:s3cret \\\"quoted\\\" \\\\ $HOME\"\n")
                 .contains("cacert = \"" + folder);
         assertThat(leftovers()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Waiting, es-nodes", "Restoring, es-nodes", "Restored, es-http"})
+    void connectUsesAServiceThatHasPodsDuringARecovery(String state, String service) throws IOException {
+        useKubectl(RECORDING_KUBECTL);
+        cluster("es", "recovery: {state: " + state + "}");
+        secret("es-http-certs", Map.of("ca.crt", "authority"));
+        secret("es-elastic-user", Map.of("username", "elastic", "password", PASSWORD));
+
+        plugin("connect", "es");
+
+        assertThat(Files.readString(folder.resolve("arguments"))).contains("service/" + service + " 9200:9200");
     }
 
     @Test
