@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -53,6 +53,42 @@ final class EarlierRestore {
             requireRoom(marks);
         }
         return rule;
+    }
+
+    /**
+     * The end of a Restore whose Snapshot resource is gone, if a cluster has its mark. The first attempt does not look,
+     * because the Snapshot may be created together with the Restore.
+     *
+     * @throws WaitingException if a recovery may still bring the mark back
+     */
+    static Optional<RestoreStatus> withoutSnapshot(
+            WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters) {
+        Restore restore = run.resource();
+        if (restore.getStatus() == null || restore.getSpec().dryRun() || !RestoreMark.isNeeded(restore)) {
+            return Optional.empty();
+        }
+        Optional<WaitingException> recovery = Optional.empty();
+        for (SnapshotLocation place : new RestorePrerequisites(restore, references).placesWithoutSnapshot()) {
+            try {
+                Map<String, String> marks = new Marks(clusters.at(() -> references.cluster(restore, place), run::check)).all();
+                Optional<RestoreMark> mark = RestoreMark.of(restore, marks).content().known();
+                if (mark.isPresent()) {
+                    SnapshotLocation marked = place.with(Mark.line(mark.get().snapshot()));
+                    return new RepeatRule(restore, marked, marks, false, Optional.empty())
+                            .refusal()
+                            .map(new RestoreReport(restore, marked, run.now())::notRepeated);
+                }
+            } catch (WaitingException e) {
+                // This may not be the cluster of the Restore, so its problems do not replace the missing Snapshot.
+                if (e.reason() == ConnectionReason.ClusterRestoring) {
+                    recovery = Optional.of(e);
+                }
+            }
+        }
+        if (recovery.isPresent()) {
+            throw recovery.get();
+        }
+        return Optional.empty();
     }
 
     /** A restore of the global state removes all marks, so the status keeps them meanwhile. */

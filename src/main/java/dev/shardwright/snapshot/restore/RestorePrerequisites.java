@@ -14,7 +14,9 @@ import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The objects that must exist and be ready before a restore can start. */
 record RestorePrerequisites(Restore restore, RestoreReferences references) {
@@ -43,13 +45,33 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
         return place;
     }
 
+    /**
+     * Where the Restore may have run if its Snapshot is missing; otherwise none. Without a repository in the spec, that is
+     * any ElasticCluster of the namespace that has one. The places have no snapshot.
+     */
+    List<SnapshotLocation> placesWithoutSnapshot() {
+        RestoreSpec spec = restore.getSpec();
+        if (spec.snapshotRef() == null || references.snapshot(restore).isPresent()) {
+            return List.of();
+        }
+        Stream<SnapshotRepository> repositories = spec.repositoryRef() != null
+                ? references.repository(restore).stream()
+                : references.repositoryStatuses().list(restore.getMetadata().getNamespace()).stream()
+                        .filter(repository -> repository.getSpec().clusterRef() != null);
+        return repositories
+                .filter(repository -> RestoreSpecCheck.ofRepository(spec, repository).isEmpty())
+                .map(repository -> SnapshotLocation.of(repository.getSpec(), Registration.name(repository), null))
+                .toList();
+    }
+
     private void checkSnapshot(Optional<Snapshot> snapshot) {
         String name = restore.getSpec().snapshotRef().name();
         SnapshotStatus status = snapshot.orElseThrow(
                         () -> new WaitingException(
                                 SnapshotReason.SnapshotMissing,
                                 "there is no Snapshot " + name
-                                        + " in this namespace: create it, or correct the name. For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef"))
+                                        + " in this namespace: create it, or correct the name. For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef."
+                                        + " If this Restore is no longer needed, delete it, also in Git"))
                 .getStatus();
         if (status == null || status.finishedAt() == null) {
             throw new WaitingException(SnapshotReason.SnapshotRuns, "Snapshot " + name + " has not finished yet");

@@ -2,10 +2,12 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRef;
+import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -19,6 +21,7 @@ import dev.shardwright.workflow.reconcile.FinishedWorkflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -125,6 +128,46 @@ class RestorePutBackTest {
         RestoreWorld world = finished();
         world.cluster.snapshots.clear();
         assertThat(again(world, PutBack.FromGit)).isEqualTo("True AlreadyRestored");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dryRun: false                  | true  | True AlreadyRestored
+            clusterRef: {name: es}         | true  | True AlreadyRestored
+            repositoryRef: {name: backups} | true  | True AlreadyRestored
+            dryRun: false                  | false | False PutBack
+            dryRun: true                   | true  | Unknown SnapshotMissing
+            clusterRef: {name: other}      | true  | Unknown SnapshotMissing
+            indices: [never-restored]      | true  | Unknown SnapshotMissing
+            """)
+    void withoutItsSnapshotResourceTheMarkDecides(String field, boolean succeeded, String result) {
+        RestoreWorld world = finished();
+        world.cluster.marks.replaceAll((name, text) -> text.replace("\"succeeded\":true", "\"succeeded\":" + succeeded));
+        world.cluster.changes.clear();
+        world.snapshot = Optional.empty();
+        world.resource = RestoreResources.restore("conflict: Overwrite", field);
+        world.stopAfter(600);
+
+        world.restore();
+
+        assertThat(result(world)).isEqualTo(result);
+        assertThat(world.cluster.changes).isEmpty();
+    }
+
+    @Test
+    void withoutItsSnapshotResourceItWaitsForTheRecovery() {
+        RestoreWorld world = finished();
+        world.snapshot = Optional.empty();
+        world.clusterLookup = new LinkState.Unusable(ConnectionReason.ClusterRestoring, "it waits for its data");
+        world.putBack(PutBack.FromGit);
+        world.stopAfter(600);
+        world.restore();
+        assertThat(result(world)).isEqualTo("Unknown ClusterRestoring");
+
+        world.clusterLookup = RestoreWorld.FOUND;
+        world.stopAfter(1200);
+        world.restore();
+        assertThat(result(world)).isEqualTo("True AlreadyRestored");
     }
 
     @Test

@@ -237,7 +237,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
 
     @Override
     public Optional<SnapshotRepository> repository(Restore restore) {
-        return repository;
+        return snapshot.isEmpty() && restore.getSpec().repositoryRef() == null ? Optional.empty() : repository;
     }
 
     @Override
