@@ -52,6 +52,11 @@ record RestorePreparation(
             run.write(new RestoreReport(run.resource(), run.now()).notRepeated(orphan.get()));
             return;
         }
+        Optional<RestoreStatus> earlier = EarlierRestore.withoutSnapshot(run, references, clusters);
+        if (earlier.isPresent()) {
+            run.write(earlier.get());
+            return;
+        }
         try {
             SnapshotLocation named = new RestorePrerequisites(run.resource(), references).place();
             checkSpec();
