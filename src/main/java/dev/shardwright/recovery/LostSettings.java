@@ -1,5 +1,6 @@
 package dev.shardwright.recovery;
 
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -23,7 +24,7 @@ public record LostSettings(TargetCluster cluster) {
         lines.addAll(removeBlocking());
         RecoveryPause.begin(cluster); // Before 8.7, the global state includes whether ILM runs.
         persistent().forEach((key, value) -> RecoveryPause.value(key)
-                .filter(paused -> !paused.equals(value))
+.or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> key.equals(RecoveryRate.SETTING))).filter(paused -> !paused.equals(value))
                 .ifPresent(paused -> lines.add(line(key, value, "only during the recovery"))));
         return lines;
     }
