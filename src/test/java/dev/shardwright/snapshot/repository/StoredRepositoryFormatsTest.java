@@ -53,6 +53,11 @@ class StoredRepositoryFormatsTest {
     }
 
     @Test
+    void doubtBecauseOfAnUnreadableMark() {
+        assertThat(StoredSamples.read("doubt.unreadableMark", Doubt.class).evidence()).isEmpty();
+    }
+
+    @Test
     void earlierSnapshots() {
         assertThat(StoredSamples.read("repository.earlier", EarlierSnapshots.class)
                         .notRestored())
@@ -68,12 +73,14 @@ class StoredRepositoryFormatsTest {
         cluster.marks.put(StoredSamples.text("restore.name.reference"), StoredSamples.text("restore.mark.allIndices"));
         cluster.marks.put(StoredSamples.text("restore.name.renamed"), StoredSamples.text("restore.mark.running"));
         cluster.marks.put(StoredSamples.text("restore.name.latest"), StoredSamples.text("restore.mark.failed"));
+        cluster.marks.put(StoredSamples.text("restore.name.long"), StoredSamples.text("restore.mark.hiddenData"));
         Instant start = Instant.parse("2026-05-01T12:00:00Z");
 
         assertThat(new Marks(FakeMarks.in(cluster)).restores())
                 .containsExactlyInAnyOrder(
                         new Marks.Restored("nightly-0f3a9c1e", start, true, false, false),
-                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, false));
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, false),
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, true));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.snapshot.StoredSamples;
+import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -31,7 +32,7 @@ class StoredRestoreFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"running,", "failed,false", "succeeded,true", "allIndices,true"})
+    @CsvSource({"running,", "failed,false", "succeeded,true", "allIndices,true", "hiddenData,true"})
     void marks(String sample, Boolean succeeded) {
         assertThat(StoredSamples.read("restore.mark." + sample, RestoreMark.class)
                         .succeeded())
@@ -61,6 +62,7 @@ class StoredRestoreFormatsTest {
             value = {
                 "default | repositoryRef: {name: r}",
                 "full | repositoryRef: {name: r}, schedule: nightly, before: '2026-05-01T12:00:00Z', ifNone: Wait, includeSecurity: false",
+                "since | repositoryRef: {name: r}, since: '2026-05-01T12:00:00Z'",
                 "snapshot | repositoryRef: {name: r}, snapshot: s"
             })
     void requestsOfRecoveries(String sample, String from) {
@@ -74,6 +76,11 @@ class StoredRestoreFormatsTest {
         assertWritten(
                 "restore.name.recovery",
                 RestoreMark.name(restore(Restore.recoveryPrefix("es") + "0123456789-1", "snapshot: s")));
+    }
+
+    @Test
+    void namesOfTheCopiesOfADrill() {
+        assertWritten("drill.prefix", TestCopies.ofDrill("drill-"));
     }
 
     @Test

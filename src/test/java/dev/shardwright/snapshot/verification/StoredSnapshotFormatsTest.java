@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeCatalog;
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
@@ -92,6 +93,29 @@ class StoredSnapshotFormatsTest {
     @Test
     void exclusions() {
         assertThat(entry("excludes", "metadata.excludes").hasOnlyExclusions()).isTrue();
+    }
+
+    @Test
+    void hiddenData() {
+        HiddenData hidden = HiddenData.of(List.of(".alerts", "audit", "old"), List.of("audit-2", "orders"));
+
+        assertWritten("metadata.hidden.key", SnapshotMetadata.HIDDEN);
+        assertWritten("metadata.hidden", hidden.text(Map.of()).orElseThrow());
+        HiddenData read = HiddenData.in(snapshot(List.of(), "hidden", "metadata.hidden").metadata());
+        assertThat(List.of(".alerts", "audit", "audit-2", "old", "orders"))
+                .filteredOn(read::has)
+                .containsExactly(".alerts", "audit", "old");
+        assertThat(read.isComplete()).isTrue();
+    }
+
+    @Test
+    void hiddenDataThatDidNotFit() {
+        assertWritten(
+                "metadata.hidden.incomplete",
+                new HiddenData(List.of(".*", "x".repeat(250))).text(Map.of()).orElseThrow());
+        HiddenData read = HiddenData.in(snapshot(List.of(), "hidden", "metadata.hidden.incomplete").metadata());
+        assertThat(read.has(".alerts")).isTrue();
+        assertThat(read.isComplete()).isFalse();
     }
 
     @Test
