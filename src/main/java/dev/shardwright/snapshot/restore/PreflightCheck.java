@@ -7,7 +7,6 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexDetails;
-import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
@@ -106,7 +105,9 @@ final class PreflightCheck {
         Map<String, List<Integer>> missing = MissingShards.of(chosen, snapshot);
         checkState(snapshot, chosen, missing);
         checkContent(snapshot);
-        checkVersion(snapshot);
+        snapshot.version()
+                .flatMap(version -> SnapshotVersionRule.obstacle(version, facts.server(), place.external() != null))
+                .ifPresent(obstacles::add);
         Map<String, IndexOrigin> origins = origins(chosen);
         List<String> notes = new ArrayList<>();
         new IndexVersions(facts.server(), facts.features().flatMap(ClusterFeatures::license))
@@ -210,37 +211,6 @@ final class PreflightCheck {
                 .filter(shards ->
                         missing.containsKey(index) && missing.get(index).size() == shards)
                 .isPresent();
-    }
-
-    private void checkVersion(SnapshotInfo snapshot) {
-        Optional<Version> taken = snapshot.version().flatMap(Version::of);
-        Optional<Version> here = Version.of(facts.server().version());
-        boolean isKnown = taken.isPresent() && here.isPresent();
-        if (!isKnown || facts.server().distribution() != ServerIdentity.Distribution.ELASTICSEARCH) {
-            return;
-        }
-        if (taken.get().isAfter(here.get()) || taken.get().major() < here.get().major() - 1) {
-            add(
-                    SnapshotReason.VersionIncompatible,
-                    "the snapshot was taken by version " + snapshot.version().get() + ", and the cluster runs version "
-                            + facts.server().version()
-                            + ": a cluster can restore snapshots of its own and the previous major version, but not of"
-                            + " a later version");
-        }
-    }
-
-    private record Version(int major, int minor) {
-        static Optional<Version> of(String text) {
-            String[] parts = text.split("\\.", 3);
-            boolean known = parts.length > 1 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
-            return known
-                    ? Optional.of(new Version(Integer.parseInt(parts[0]), Integer.parseInt(parts[1])))
-                    : Optional.empty();
-        }
-
-        boolean isAfter(Version other) {
-            return major > other.major || (major == other.major && minor > other.minor);
-        }
     }
 
     private void add(SnapshotReason reason, String message) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightCheckTest {
@@ -320,6 +321,27 @@ class PreflightCheckTest {
                         .preflight()
                         .notes())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8.19.22-[9111000], 8.19.21, a later version (index version 9111000)",
+        "8.13.5-snapshot[8505000], 8.13.4, a later version (index version 8505000)",
+        "8.19.9-8.19.21, 8.19.3, version 8.19.9-8.19.21",
+        "7.17.29, 7.17.10, version 7.17.29",
+        "8.19.9-8.19.21, 8.19.10,",
+        "8.13.0-snapshot[8503000], 8.13.0,",
+        "8.19.9-9.0.0, 9.0.0-SNAPSHOT,",
+        "8500003, 8.11.4,"
+    })
+    void snapshotOfALaterVersionNeedsAnUpgrade(String reported, String server, String takenBy) {
+        RestoreFacts facts = withServer(
+                taken(SnapshotInfo.State.SUCCESS, reported), server, ServerIdentity.Distribution.ELASTICSEARCH);
+        assertThat(check(RestoreResources.restore(), facts, Optional.empty()).obstacles())
+                .filteredOn(obstacle -> obstacle.reason() == SnapshotReason.VersionIncompatible)
+                .hasSize(takenBy == null ? 0 : 1)
+                .allSatisfy(obstacle ->
+                        assertThat(obstacle.message()).contains(takenBy, "raise spec.version of the ElasticCluster"));
     }
 
     @Test
