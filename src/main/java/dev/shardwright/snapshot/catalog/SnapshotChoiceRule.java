@@ -193,17 +193,14 @@ public final class SnapshotChoiceRule {
 
     /** Each series is compared by itself, so that the many runs of a small one do not hide a large one. */
     private Optional<SnapshotChoice> shrunk(CatalogEntry chosen) {
-        boolean selectsAll = chosen.isOfCluster() || !chosen.recordsSelection();
+        ShrinkRule rule = new ShrinkRule(chosen);
         Map<List<?>, List<CatalogEntry>> bySeries = before(chosen)
-                .filter(other -> wanted.isOfSchedule(other.name())
-                        && (selectsAll || other.selection().equals(chosen.selection())))
+                .filter(other -> wanted.isOfSchedule(other.name()) && rule.canCompare(other))
                 .collect(Collectors.groupingBy(
                         other -> List.of(other.series(), other.isOfCluster(), other.hasGlobalState()),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        return new ShrinkRule(chosen)
-                .lastLarger(List.copyOf(bySeries.values()))
-                .map(larger -> text.shrunk(chosen, larger));
+        return rule.lastLarger(List.copyOf(bySeries.values())).map(larger -> text.shrunk(chosen, larger));
     }
 
     private SnapshotChoice take(CatalogEntry chosen, Predicate<CatalogEntry> canReplaceIt) {

@@ -39,6 +39,11 @@ final class SnapshotContent {
         return Collections.unmodifiableSortedSet(names);
     }
 
+    /** The data stream of an index, or else the index. */
+    String owner(String index) {
+        return owners.getOrDefault(index, index);
+    }
+
     /** Whether an index, or its data stream, has a name without a dot. Elasticsearch and Kibana create the others. */
     boolean isOfApplication(String index) {
         return !owners.getOrDefault(index, ".").startsWith(".");

@@ -41,6 +41,44 @@ class PoorNewestSnapshotTest {
         lost.assertAsks("", last);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "* -cache, orders=320, * -cache -tmp, orders=1",
+        "*, orders=320, * -cache, orders=1",
+        "* -cache, orders=320 tmp=5, * -tmp, orders=1 cache=9000",
+        "* -cache, orders=320, *, orders=1 cache=9000"
+    })
+    void indicesWereEmptiedAndExclusionsEdited(String earlier, String had, String later, String has) {
+        FakeSnapshot full = lost.run("nightly", 0, earlier, had);
+        FakeSnapshot emptied = lost.run("nightly", 24, later, has);
+        lost.assertAsks("", emptied, full);
+        lost.assertAsks("schedule: nightly", emptied, full);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "* -cache, orders=320 tmp=300, orders=315",
+        "*, orders=320, orders=1 orders-v2=320",
+        "* -cache, logs-1=100 logs-2=100 logs-3=100, logs-3=100 logs-4=100 logs-5=100"
+    })
+    void editedExclusionsAloneStopNothing(String earlier, String had, String has) {
+        lost.run("nightly", 0, earlier, had);
+        lost.assertTakes(lost.run("nightly", 24, "* -tmp", has));
+    }
+
+    @Test
+    void exportOfAnIndexThatWasEmptiedSinceStopsNothing() {
+        lost.manual("export", 0, "queue", "queue=20");
+        lost.assertTakes(lost.run("nightly", 24, NO_CACHE, "orders=320 queue=1"));
+    }
+
+    @Test
+    void runBeforeAnEditIsComparedForAWeek() {
+        lost.run("nightly", 0, ALL, "orders=320");
+        lost.run("nightly", 216, NO_CACHE, "orders=100");
+        lost.assertTakes(lost.run("nightly", 240, NO_CACHE, "orders=100"));
+    }
+
     @Test
     void clusterThatHasBeenSmallerForMoreThanAWeek() {
         lost.manual("before-the-cleanup", 0, ALL, "orders=100 logs=900");
