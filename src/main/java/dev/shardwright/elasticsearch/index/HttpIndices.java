@@ -168,7 +168,7 @@ public interface HttpIndices extends IndexApi {
     @Override
     default Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> indices) {
         String statistics = "/_stats/docs?level=shards&filter_path=_shards,"
-                + "indices.*.uuid,indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
+                + "indices.*.uuid,indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no";
         return Outcome.map(
                 client().askInParts(indices, part -> Request.get(
                                 "/" + ExactNameClient.encoded(part) + statistics,

@@ -162,8 +162,17 @@ public interface IndexApi {
      * @param uuid       identity of the index
      * @param primaries  number of primary shards that answered: the result is complete if these are all
      * @param operations writes and deletions since the index was created
+     * @param lag        how many of them a search may miss after a refresh, because a shard copy has not confirmed them
      */
-    record IndexOperations(String uuid, int primaries, long operations) {}
+    record IndexOperations(String uuid, int primaries, long operations, long lag) {
+        public IndexOperations(String uuid, int primaries, long operations) {
+            this(uuid, primaries, operations, 0);
+        }
+
+        public IndexOperations withoutLag() {
+            return new IndexOperations(uuid, primaries, operations);
+        }
+    }
 
     /**
      * An index or data stream of an alias.

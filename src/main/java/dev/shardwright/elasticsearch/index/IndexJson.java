@@ -50,7 +50,7 @@ public final class IndexJson {
 
         record Role(boolean primary) {}
 
-        record SequenceNumber(BigInteger maxSeqNo) {}
+        record SequenceNumber(BigInteger maxSeqNo, Optional<BigInteger> localCheckpoint, Optional<BigInteger> globalCheckpoint) {}
 
         Map<String, IndexOperations> byIndex() {
             require(responses.failed() == 0, "not every shard answered");
@@ -62,9 +62,28 @@ public final class IndexJson {
                         .toList();
                 long operations =
                         primaries.stream().mapToLong(Operations::count).sum();
-                all.put(name, new IndexOperations(index.uuid, primaries.size(), operations));
+                long lag = index.shards.values().stream().mapToLong(Operations::lag).sum();
+                all.put(name, new IndexOperations(index.uuid, primaries.size(), operations, lag));
             });
             return all;
+        }
+
+        /**
+         * Each copy that can be searched has the operations up to the global checkpoint. The lowest local checkpoint can be
+         * newer, but it is far behind while a new copy recovers.
+         */
+        private static long lag(List<Copy> copies) {
+            Optional<Copy> primary = copies.stream().filter(copy -> copy.routing.primary).findFirst();
+            Optional<BigInteger> global = primary.flatMap(Copy::seqNo).flatMap(SequenceNumber::globalCheckpoint);
+            if (global.isEmpty()) {
+                return 0;
+            }
+            BigInteger lowest = copies.stream()
+                    .map(copy -> copy.seqNo.flatMap(SequenceNumber::localCheckpoint).orElse(NO_OPERATION))
+                    .reduce(BigInteger::min)
+                    .orElseThrow();
+            long written = count(primary.orElseThrow());
+            return written - Math.clamp(lowest.max(global.get()).longValue() + 1, 0, written);
         }
 
         /** The first operation has the number 0. Without operations, it is -1. */

@@ -12,6 +12,7 @@ import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.DocumentCount;
 import dev.shardwright.snapshot.verification.IndexCount;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.snapshot.verification.MemberNames;
@@ -51,13 +52,25 @@ final class SnapshotCounts {
             IndexCount count =
                     switch (counted.getOrDefault(index.name(), Counted.CLOSED)) {
                         case Counted.Of(var documentCount) ->
-                            IndexCount.before(index.shards(), documentCount).withSamples(samples.get(index.name()));
+                            IndexCount.before(index.shards(), settled(index, documentCount))
+                                    .withSamples(samples.get(index.name()));
                         case Counted.Not(var why) -> IndexCount.uncounted(index.shards(), why);
                     };
             indices.put(index.name(), count.from(origins.get(index.name())));
         }
         selection.unreadable().forEach(index -> indices.put(index.name(), IndexCount.uncounted(index.why())));
         return new Counts(name(resource), selection.names(), indices, now.toString()).withStreams(selection.members());
+    }
+
+    /**
+     * With an asynchronous translog, copies confirm their writes only at the next sync. A write block has waited for them
+     * already, and the cutover of a Migration needs an exact count at once.
+     */
+    private static DocumentCount settled(IndexDetails index, DocumentCount count) {
+        return "async".equalsIgnoreCase(index.settings().get("index.translog.durability"))
+                        && "true".equals(index.settings().get("index.blocks.write"))
+                ? new DocumentCount(count.uuid(), count.documents(), count.operations())
+                : count;
     }
 
     /**

@@ -139,7 +139,8 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     private boolean isChanged(String index, IndexOperations counted) {
         return switch (source.ask(api -> api.operations(List.of(index)))) {
             case Outcome.Refused<Map<String, IndexOperations>> refused -> true;
-            case Outcome.Accepted<Map<String, IndexOperations>>(var now) -> !counted.equals(now.get(index));
+            case Outcome.Accepted<Map<String, IndexOperations>>(var now) ->
+                !now.containsKey(index) || !counted.equals(now.get(index).withoutLag());
         };
     }
 

@@ -95,8 +95,7 @@ record Comparison(
                         unknown.add(new Mismatch(index, null, documentCount.documents(), why(should)));
                     } else {
                         compared++;
-                        if (documentCount.documents() < should.lowest()
-                                || documentCount.documents() > should.highest()) {
+                        if (!should.allows(documentCount)) {
                             counts.add(new Mismatch(index, range(should), documentCount.documents(), null));
                         }
                     }

@@ -24,7 +24,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
     RestoreTargets withCarriedCounts(RestoreTargets chosen, SnapshotInfo snapshot) {
         if (spec.verification() == Verification.None
                 || spec.compareWith() != null
-                || !counts.map(Counts::wereLost).orElse(true)) {
+                || counts.filter(Expectations::overrideCarried).isPresent()) {
             return chosen;
         }
         Set<String> whole = new HashSet<>(chosen.targets().keySet());
@@ -44,6 +44,11 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
                 chosen.streams(),
                 chosen.possible(),
                 chosen.coverage().toBuilder().carried(groups).excused(excused).build());
+    }
+
+    /** An index that was closed or blocked after its first count has only the carried one. */
+    private static boolean overrideCarried(Counts recorded) {
+        return recorded.indices().values().stream().anyMatch(index -> index.isCounted() || index.wasReplaced());
     }
 
     void check(RestoreTargets chosen, Map<String, List<Integer>> missing, List<Obstacle> obstacles) {

@@ -83,7 +83,7 @@ public final class CarriedCounts {
                         names.stream().mapToLong(CarriedCounts::hash).sum() & HASH_MASK,
                         names.size(),
                         members.stream().mapToLong(IndexCount::before).sum(),
-                        members.stream().mapToLong(IndexCount::operations).sum())
+                        members.stream().mapToLong(IndexCount::countedOperations).sum())
                 .mapToObj(number -> Long.toString(number, RADIX))
                 .collect(joining("."));
     }
@@ -144,9 +144,12 @@ public final class CarriedCounts {
                                         .mapToLong(DocumentCount::operations)
                                         .sum()
                                 - group.operations());
-                found.forEach((index, count) -> expected.put(
-                        index,
-                        IndexCount.between(count.documents() + missing - later, count.documents() + missing + later)));
+                // Releases up to fd610463 also stored the writes that the counted replica did not have yet.
+                long uncounted = Math.max(0, group.operations() - group.documents());
+                found.forEach((index, count) -> {
+                    long documents = count.documents() + missing;
+                    expected.put(index, IndexCount.between(documents - later, documents + later + uncounted));
+                });
             }
         }
         return new Counts("", List.of(), expected);

@@ -51,8 +51,11 @@ public record CountTogether(List<CountIndex> indices) {
             for (CountIndex index : done) {
                 IndexOperations operations = (index.moment() == Moment.After ? after : before).get(index.name());
                 if (operations != null) {
-                    DocumentCount count =
-                            new DocumentCount(operations.uuid(), documents.get(index.name()), operations.operations());
+                    DocumentCount count = new DocumentCount(
+                            operations.uuid(),
+                            documents.get(index.name()),
+                            operations.operations(),
+                            before.get(index.name()).lag());
                     counted.put(index.name(), new Counted.Of(count));
                 }
             }

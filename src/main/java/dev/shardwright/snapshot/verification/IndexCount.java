@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param uncounted why the number is not known; null if it is known
  * @param samples documents that were recorded before the snapshot; null if none were requested
  * @param origin null if it is not known
+ * @param lag how many of the operations {@code before} may lack; null if a release up to fd610463 has counted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record IndexCount(
@@ -29,12 +30,15 @@ public record IndexCount(
         Long highest,
         String uncounted,
         List<Sample> samples,
-        IndexOrigin origin) {
+        IndexOrigin origin,
+        Long lag) {
+    private static final String REPLACED = "the index was deleted and created again while the snapshot was taken";
+
     public IndexCount {
         samples = samples == null ? null : List.copyOf(samples);
     }
 
-    /** A count without an origin. */
+    /** A count without an origin, and without lag. */
     public IndexCount(
             String uuid,
             Integer shards,
@@ -44,11 +48,12 @@ public record IndexCount(
             Long highest,
             String uncounted,
             List<Sample> samples) {
-        this(uuid, shards, before, operations, lowest, highest, uncounted, samples, null);
+        this(uuid, shards, before, operations, lowest, highest, uncounted, samples, null, before == null ? null : 0L);
     }
 
     public static IndexCount before(int shards, DocumentCount count) {
-        return new IndexCount(count.uuid(), shards, count.documents(), count.operations(), null, null, null, null);
+        return new IndexCount(
+                count.uuid(), shards, count.documents(), count.operations(), null, null, null, null, null, count.lag());
     }
 
     /** An index that cannot be counted. */
@@ -79,11 +84,11 @@ public record IndexCount(
     }
 
     public IndexCount withSamples(List<Sample> documents) {
-        return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, documents, origin);
+        return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, documents, origin, lag);
     }
 
     public IndexCount from(IndexOrigin known) {
-        return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, samples, known);
+        return new IndexCount(uuid, shards, before, operations, lowest, highest, uncounted, samples, known, lag);
     }
 
     /** Where its documents are; empty if it is not mounted. */
@@ -93,13 +98,32 @@ public record IndexCount(
 
     /** A copy of this entry without a count, and with the reason for that. */
     public IndexCount without(String why) {
-        return new IndexCount(null, shards, null, null, null, null, why, null, origin);
+        return new IndexCount(null, shards, null, null, null, null, why, null, origin, null);
     }
 
     /** Whether nothing was written during the snapshot, so that the number of documents is exact. */
     @JsonIgnore
     public boolean isExact() {
-        return isCounted() && lowest.equals(highest);
+        return isCounted() && lowest.equals(highest) && (lag == null || lag == 0);
+    }
+
+    /**
+     * Whether a restored index has the expected number of documents. If the lag was not recorded, the highest number can be
+     * too low, so the limit is one document for each write.
+     */
+    public boolean allows(DocumentCount found) {
+        long most = before != null && lag == null ? Math.max(highest, found.operations()) : highest;
+        return lowest <= found.documents() && found.documents() <= most;
+    }
+
+    /** Whether the count before the snapshot may be that of another index of this name. */
+    public boolean wasReplaced() {
+        return REPLACED.equals(uncounted);
+    }
+
+    /** The writes that the count before the snapshot is known to include. */
+    long countedOperations() {
+        return lag == null ? operations : operations - lag;
     }
 
     /** Whether the lowest and the highest number are known. */
@@ -112,16 +136,17 @@ public record IndexCount(
      * Adds the count after the snapshot. Each write or deletion changes the number of documents by at most one. If w of
      * all writes happened until the snapshot, the snapshot has at least {@code before - w} and at least {@code after -
      * (all - w)} documents. So twice the number is at least the sum of both. The highest number is calculated in the
-     * same way.
+     * same way. A write that a lagging replica has kept out of one of the counts is like one in between.
      */
     public IndexCount after(DocumentCount count) {
         if (uncounted != null) {
             return this;
         }
-        long between = count.operations() - operations;
-        if (!count.uuid().equals(uuid) || between < 0) {
-            return without("the index was deleted and created again while the snapshot was taken");
+        if (!count.uuid().equals(uuid) || count.operations() < operations) {
+            return without(REPLACED);
         }
+        long later = count.operations() - countedOperations();
+        long between = later + Math.min(later, count.lag());
         if (Math.abs(count.documents() - before) > between) {
             return without("the counts before and after the snapshot contradict each other");
         }
@@ -134,6 +159,7 @@ public record IndexCount(
                 Math.floorDiv(before + count.documents() + between, 2),
                 null,
                 samples,
-                origin);
+                origin,
+                lag);
     }
 }

@@ -9,6 +9,7 @@ import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
@@ -19,6 +20,7 @@ import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -45,6 +47,8 @@ class SnapshotWorkflowTest {
         final List<NewSnapshot> starts = new ArrayList<>();
         /** The errors for the next start requests. Later requests are accepted. */
         final Deque<ErrorResponse> refusals = new ArrayDeque<>();
+
+        long lag;
 
         World(String... spec) {
             this(new Cluster(), spec);
@@ -85,6 +89,14 @@ class SnapshotWorkflowTest {
         private World world;
 
         @Override
+        public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
+            return Outcome.map(super.operations(names), all -> {
+                all.replaceAll((name, of) -> new IndexOperations(of.uuid(), of.primaries(), of.operations(), world.lag));
+                return all;
+            });
+        }
+
+        @Override
         public Reply<Outcome<Done>> startSnapshot(String repository, String name, NewSnapshot wanted) {
             if (!world.refusals.isEmpty()) {
                 return Reply.answer(new Outcome.Refused<>(world.refusals.remove()));
@@ -95,6 +107,33 @@ class SnapshotWorkflowTest {
     }
 
     private final World world = new World();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closed", "read", "metadata"})
+    void indexThatCannotBeCountedLeavesTheCarriedSumsOfItsNeighbours(String obstacle) {
+        IntStream.range(100, 200).forEach(i -> world.addIndex("logs-" + i));
+        FakeIndex odd = world.cluster.indices.get("logs-150");
+        switch (obstacle) {
+            case "closed" -> odd.open = false;
+            case "read" -> odd.settings.put("index.blocks.read", "true");
+            default -> odd.problem = Optional.of(FailureKind.BLOCKED);
+        }
+        assertEnded(world, "True", "Completed");
+        assertThat(CarriedCounts.in(world.taken().info(Instant.EPOCH)))
+                .flatExtracting(CarriedCounts.Group::indices)
+                .hasSize(100)
+                .doesNotContain(odd.name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"request, false, 12", "request, true, 12", "async, false, 12", "async, true, 10"})
+    void lagWidensTheRangeUnlessOnlyASyncIsMissing(String durability, boolean isBlocked, long highest) {
+        world.lag = 2;
+        world.cluster.indices.get("a").settings.put("index.translog.durability", durability);
+        world.cluster.indices.get("a").block(isBlocked);
+        assertEnded(world, "True", "Completed");
+        assertThat(world.counts().indices().get("a").highest()).isEqualTo(highest);
+    }
 
     @Test
     void anIndexWithUnreadableSettingsIsStoredAndNotCounted() {

@@ -244,6 +244,9 @@ class MigrationClustersTest {
     @Test
     void everyChangeSinceTheCountIsReported() {
         assertThat(changed(f -> {})).isEmpty();
+        assertThat(changed(f -> f.operations.put("b", new IndexOperations("u", 1, 9, 2))))
+                .as("writes that are not synced yet")
+                .isEmpty();
         assertThat(changed(f -> f.operations.put("b", new IndexOperations("u", 1, 10))))
                 .as("written to")
                 .contains("b");

@@ -163,7 +163,8 @@ final class SimulatedChildren {
                 count.highest(),
                 count.uncounted(),
                 count.samples(),
-                new IndexOrigin(8_190_021, index.settings.get(Application.POLICY), Map.of(), Map.of(), false));
+                new IndexOrigin(8_190_021, index.settings.get(Application.POLICY), Map.of(), Map.of(), false),
+                count.lag());
     }
 
     private static DocumentCount documentCount(FakeIndex index) {

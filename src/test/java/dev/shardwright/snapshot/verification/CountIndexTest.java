@@ -111,6 +111,14 @@ class CountIndexTest {
         assertThat(run(Moment.Before).asOptional()).contains(not);
     }
 
+    @ParameterizedTest
+    @EnumSource(Moment.class)
+    void lagIsAPartOfTheCount(Moment moment) {
+        overrides.put(
+                "operations a", Reply.answer(new Outcome.Accepted<>(Map.of("a", new IndexOperations("u", 2, 12, 2)))));
+        assertThat(run(moment).asOptional()).contains(new Counted.Of(new DocumentCount("u", 10, 12, 2)));
+    }
+
     private Map<String, Counted> together(Moment moment, int shardsOfB) {
         return new CountTogether(List.of(
                         new CountIndex("a", 2, moment),

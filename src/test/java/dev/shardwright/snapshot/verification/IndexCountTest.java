@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.simulation.SeededRandom;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,35 @@ class IndexCountTest {
         assertThat(count.lowest()).isEqualTo(lowest);
         assertThat(count.highest()).isEqualTo(highest);
         assertThat(count.before()).isEqualTo(before);
+    }
+
+    @Test
+    void theTrueCountIsWithinBothRangesForAnyLag() {
+        SeededRandom random = new SeededRandom(7);
+        for (int story = 0; story < 20_000; story++) {
+            long[] documents = new long[13];
+            for (int write = 1; write < documents.length; write++) {
+                documents[write] = Math.max(0, documents[write - 1] + random.between(-1, 1));
+            }
+            int first = random.between(0, 12);
+            int taken = random.between(first, 12);
+            int last = random.between(taken, 12);
+            int firstOfReplica = random.between(0, first);
+            int lastOfReplica = random.between(firstOfReplica, last);
+            IndexCount before = IndexCount.before(
+                    1,
+                    new DocumentCount(
+                            "u", documents[random.between(firstOfReplica, first)], first, first - firstOfReplica));
+            IndexCount recorded = before.after(
+                    new DocumentCount("u", documents[random.between(lastOfReplica, last)], last, last - lastOfReplica));
+            DocumentCount restored = new DocumentCount("r", documents[taken], taken);
+            Counts carried = CarriedCounts.expected(
+                    List.of(new CarriedCounts.Group(List.of("a"), before.before(), before.countedOperations())),
+                    index -> new Counted.Of(restored));
+
+            assertThat(recorded.allows(restored)).as("%s", recorded).isTrue();
+            assertThat(carried.indices().get("a").allows(restored)).as("%s", before).isTrue();
+        }
     }
 
     @Test
