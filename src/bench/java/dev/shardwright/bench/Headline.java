@@ -64,6 +64,10 @@ record Headline(String section, String line, String what) {
                     "choice among 1,000 simulated snapshots, without the time of the storage: time against 100, ratio"),
             new Headline("catalog", "heap", "choice among 1,000 simulated snapshots of 3,000 indices: live heap"),
             new Headline(
+                    "recovery",
+                    "ratio",
+                    "recovery of three nodes with 2 GB: time until the first answer against an empty start and a restore by hand, ratio"),
+            new Headline(
                     "zones",
                     "ratio",
                     "restart of 12 simulated data nodes zone by zone: time against one node at a time, ratio"),

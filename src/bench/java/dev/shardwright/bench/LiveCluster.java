@@ -52,14 +52,20 @@ final class LiveCluster implements AutoCloseable {
      * would add delays of its own.
      */
     List<ClusterClient> clients() {
+        return pods().stream()
+                .map(pod -> client(cluster, pod.getStatus().getPodIP()))
+                .toList();
+    }
+
+    /** A client of the user elastic for the address of a pod or a Service. */
+    static ClusterClient client(Cluster cluster, String address) {
         TestNamespace namespace = cluster.namespace();
         String password = namespace.secret(Names.elasticUser(cluster.name()), "password");
         String authority = namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt");
-        return pods().stream()
-                .map(pod -> new Endpoint("localhost", pod.getStatus().getPodIP(), Names.HTTP_PORT))
-                .map(node -> new Target(List.of(node), true, "elastic", password, List.of(authority), Optional.empty()))
-                .map(target -> new ClusterClient(target, new Limits(TIMEOUT, TIMEOUT)))
-                .toList();
+        Endpoint node = new Endpoint("localhost", address, Names.HTTP_PORT);
+        return new ClusterClient(
+                new Target(List.of(node), true, "elastic", password, List.of(authority), Optional.empty()),
+                new Limits(TIMEOUT, TIMEOUT));
     }
 
     void apply(UnaryOperator<ClusterManifest> change) {

@@ -15,6 +15,7 @@ final class Sections {
                 new EckSection(),
                 new StartSection(),
                 new ShardsSection(),
+                new RecoverySection(),
                 new CatalogSection(),
                 new PreviewSection());
     }

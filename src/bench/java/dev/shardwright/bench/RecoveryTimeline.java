@@ -1,0 +1,111 @@
+package dev.shardwright.bench;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Watches the only recovery of a namespace, and prints each step with its time. Create it right before the apply. */
+final class RecoveryTimeline implements AutoCloseable {
+    private enum Phase {
+        FORMING("until the status has the UUID of the cluster"),
+        CHOOSING("until the Restore exists"),
+        RESTORING("until it has succeeded"),
+        OPENING("until the first answer");
+
+        private final String end;
+
+        Phase(String end) {
+            this.end = end;
+        }
+    }
+
+    private final Map<Phase, Instant> ends = new ConcurrentHashMap<>();
+    private final Map<String, String> printed = new ConcurrentHashMap<>();
+    private final List<SharedIndexInformer<?>> watches;
+    private final Instant began;
+
+    RecoveryTimeline(TestNamespace namespace) {
+        watches = List.of(
+                watch(namespace, ElasticCluster.class, this::seeCluster),
+                watch(namespace, SnapshotRepository.class, seen -> print(seen, Conditions.find(seen, "Ready"))),
+                watch(namespace, Restore.class, this::seeRestore));
+        began = Instant.now();
+    }
+
+    double secondsUntil(Instant time) {
+        return FastWaiting.seconds(began, time);
+    }
+
+    List<Line> phases(Instant answered) {
+        List<Line> lines = new ArrayList<>();
+        Instant from = began;
+        for (Phase phase : Phase.values()) {
+            String name = phase.name().toLowerCase(Locale.ROOT);
+            Instant to = ends.getOrDefault(phase, answered);
+            lines.add(Line.of(name, "of that, " + name + ": " + phase.end, FastWaiting.seconds(from, to), "s"));
+            from = to;
+        }
+        return lines;
+    }
+
+    private void seeCluster(ElasticCluster cluster) {
+        if (cluster.getStatus() != null && cluster.getStatus().clusterUUID() != null) {
+            ends.putIfAbsent(Phase.FORMING, Instant.now());
+        }
+        print(cluster, Conditions.find(cluster, "Ready"));
+    }
+
+    private void seeRestore(Restore restore) {
+        ends.putIfAbsent(Phase.FORMING, Instant.now());
+        ends.putIfAbsent(Phase.CHOOSING, Instant.now());
+        if (Conditions.isTrue(restore, "Succeeded")) {
+            ends.putIfAbsent(Phase.RESTORING, Instant.now());
+        }
+        print(restore, Conditions.find(restore, "Succeeded"));
+    }
+
+    private void print(HasMetadata resource, Optional<Condition> condition) {
+        String step = condition.map(c -> c.getReason() + ": " + c.getMessage()).orElse("created");
+        if (!step.equals(printed.put(resource.getKind(), step))) {
+            Console.print("  %5.1f s  %s %s".formatted(secondsUntil(Instant.now()), resource.getKind(), step));
+        }
+    }
+
+    private static <R extends HasMetadata> SharedIndexInformer<R> watch(
+            TestNamespace namespace, Class<R> kind, Consumer<R> see) {
+        return namespace.client().resources(kind).inNamespace(namespace.name()).inform(new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(R resource) {
+                see.accept(resource);
+            }
+
+            @Override
+            public void onUpdate(R before, R resource) {
+                see.accept(resource);
+            }
+
+            @Override
+            public void onDelete(R resource, boolean isStateUnknown) {}
+        });
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(SharedIndexInformer::close);
+    }
+}
