@@ -3,29 +3,49 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
-import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
+import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
+import dev.shardwright.kubernetes.cache.BackgroundReads;
+import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.Rejection;
-import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.recovery.plan.RecoveryRule;
+import dev.shardwright.recovery.plan.RecoveryRule.Step;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Does the steps of the {@link RecoveryRule}, and collects what the status says about backups. */
-record ClusterBackups(KubernetesApi api, ClusterReferences references) {
+/**
+ * Does the steps of the {@link RecoveryRule}, and collects what the status says about backups.
+ *
+ * @param pauses the results of {@code pauseEnd}
+ */
+public record ClusterBackups(
+        KubernetesApi api,
+        Function<ElasticCluster, List<Restore>> recoveries,
+        PauseEnd pauseEnd,
+        BackgroundReads<Optional<String>> pauses) {
+    private static final Duration RETRY = Duration.ofSeconds(10);
 
-    StatusAdditions follow(ReconcileResult result) {
+    public interface PauseEnd {
+        /** Ends the pause that attempts have left in a cluster, and blocks until then. Returns why that has failed. */
+        Optional<String> end(String cluster, Target target);
+    }
+
+    public StatusAdditions follow(ReconcileResult result, List<SnapshotRepository> repositories) {
         ElasticCluster cluster = result.cluster();
-        List<SnapshotRepository> repositories = references.repositories(cluster);
         Optional<String> uuid = result.plan().bootstrap().uuid();
         if (!result.awaitsData()) {
             ClusterRecoveryPoint rule = new ClusterRecoveryPoint(
@@ -38,31 +58,49 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
                     BackupAdvice.of(cluster, uuid, repositories, point),
                     result.hasLostMasters() ? Optional.of(BackupAdvice.newest(point, repositories)) : Optional.empty());
         }
+        Step step = act(
+                result,
+                new RecoveryRule(
+                        cluster, uuid.filter(any -> result.hasSettledNodes()), repositories, recoveries.apply(cluster)));
+        Optional<Problem> problem = Optional.of(step)
+                .filter(Step::isBlocked)
+                .map(any -> new Problem(ConditionReason.RecoveryBlocked, "spec.restoreFrom: " + step.status().message()));
+        return new StatusAdditions(
+                Optional.of(step.status()), Optional.empty(), problem, Optional.empty(), Optional.empty());
+    }
+
+    private Step act(ReconcileResult result, RecoveryRule rule) {
         if (!result.plan().mayAct()) {
-            return waiting("the recovery continues when the operator applies the spec", false);
+            return rule.waiting("the recovery continues when the operator applies the spec", false);
         }
-        RecoveryRule.Step step = new RecoveryRule(
-                        cluster,
-                        uuid.filter(any -> result.hasSettledNodes()),
-                        repositories,
-                        references.recoveries(cluster))
-                .next();
+        Step step = rule.next();
+        if (step.mustEndPause() && result.uuid().isPresent()) {
+            step = endPause(result, rule).orElse(step);
+        }
         try {
             // The marks go before the status ends the recovery, so no volume that clients have written to has one.
             mark(result.seen().claims(), step.status().state().isOpen());
             step.create().ifPresent(api::create);
-            if (step.status().state() == RecoveryStatus.State.Restored) {
-                // They would stay Stalled.
-                references.recoveries(cluster).stream()
-                        .filter(restore -> !Conditions.isTrue(restore, "Succeeded") && !restore.isMarkedForDeletion())
-                        .forEach(api::delete);
-            }
+            rule.obsolete().forEach(api::delete);
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isOutdated(e) || !step.status().state().isOpen()) {
-                return waiting("the API server refused a step: " + Rejection.message(e), Rejection.is(e));
+                return rule.waiting("the API server refused a step: " + Rejection.message(e), Rejection.is(e));
             }
         }
-        return report(step.status(), step.isBlocked());
+        return step;
+    }
+
+    /** The wait for it; empty when it is over. The recovery stays open until then, so nothing starts ILM afterwards. */
+    private Optional<Step> endPause(ReconcileResult result, RecoveryRule rule) {
+        ElasticCluster cluster = result.cluster();
+        ResourceID id = ResourceID.fromResource(cluster);
+        String message = "the Services open when lifecycles run again";
+        return Optional.of(result)
+                .filter(ReconcileResult::answers)
+                .flatMap(any -> pauses.read(id, cluster.getMetadata().getGeneration(), RETRY, last -> last.filter(Optional::isEmpty)
+                        .orElseGet(() -> pauseEnd.end(CacheIndex.key(id), ClusterWatches.target(cluster, result)))))
+                .map(failure -> failure.map(why -> rule.waiting(message + ": " + why, result.hasSettledNodes())))
+                .orElseGet(() -> Optional.of(rule.waiting(message, false)));
     }
 
     private void mark(List<PersistentVolumeClaim> claims, boolean wanted) {
@@ -70,21 +108,5 @@ record ClusterBackups(KubernetesApi api, ClusterReferences references) {
                 .filter(claim -> !wanted || !AwaitedData.isMarked(claim))
                 .forEach(claim -> api.patchMetadata(
                         claim, Map.of(), Collections.singletonMap(AwaitedData.ANNOTATION, wanted ? "true" : null)));
-    }
-
-    private static StatusAdditions waiting(String message, boolean isBlocked) {
-        return report(new RecoveryStatus(RecoveryStatus.State.Waiting, null, message), isBlocked);
-    }
-
-    private static StatusAdditions report(RecoveryStatus status, boolean isBlocked) {
-        return new StatusAdditions(
-                Optional.of(status),
-                Optional.empty(),
-                isBlocked
-                        ? Optional.of(
-                                new Problem(ConditionReason.RecoveryBlocked, "spec.restoreFrom: " + status.message()))
-                        : Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
     }
 }

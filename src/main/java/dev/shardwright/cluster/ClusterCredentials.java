@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.ChildCaches;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UserSecrets;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.KibanaLogins;
@@ -96,7 +97,10 @@ record ClusterCredentials(
 
     private Set<OperatorRole> operatorRoles(ElasticCluster cluster, RepositoryNeeds repositories) {
         Set<OperatorRole> roles = EnumSet.noneOf(OperatorRole.class);
-        if (repositories.any() || references.hasLifecycles(cluster) || references.hasRunningRestores(cluster)) {
+        if (repositories.any()
+                || references.hasLifecycles(cluster)
+                || references.hasRunningRestores(cluster)
+                || AwaitedData.isRecovering(cluster)) {
             roles.add(OperatorRole.SNAPSHOTS);
         }
         if (references.hasContents(cluster)) {

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.cache.CacheIndex;
+import dev.shardwright.recovery.plan.RecoveryState;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;

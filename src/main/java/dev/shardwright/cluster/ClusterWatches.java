@@ -146,7 +146,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             changing(result.plan()),
                             IdentitySupport.of(cluster, result.seen()),
                             isHibernated(result),
-                            RecoveryState.of(result),
+                            result.recovery(),
                             target));
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target(cluster, result, RunningNode.toPoll(result.seen())), mode);
@@ -189,7 +189,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     }
 
     /** The addresses and credentials for requests to a cluster. */
-    private static Target target(ElasticCluster cluster, ReconcileResult result) {
+    static Target target(ElasticCluster cluster, ReconcileResult result) {
         return target(cluster, result, RunningNode.toAsk(result.seen().pods()));
     }
 

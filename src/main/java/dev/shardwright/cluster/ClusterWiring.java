@@ -53,6 +53,7 @@ final class ClusterWiring implements AutoCloseable {
     private final KubernetesNodes kubernetesNodes;
     private final VolumeHostWatch volumeHosts;
     private final ClusterWatches watches;
+    private final ClusterBackups backups;
     private final Applier applier;
     private final Reconciliation reconciliation;
 
@@ -64,6 +65,7 @@ final class ClusterWiring implements AutoCloseable {
             OperatorSettings settings,
             ElasticsearchMonitor monitor,
             ClusterDirectory directory,
+            ClusterBackups.PauseEnd pauseEnd,
             Consumer<ResourceID> changed) {
         ChildCaches caches = new ChildCaches(context);
         ClusterReferences references = new ClusterReferences(context);
@@ -98,7 +100,11 @@ final class ClusterWiring implements AutoCloseable {
                 new ClaimCheck(api, caches),
                 monitor,
                 settings.containerRegistry());
-        ClusterBackups backups = new ClusterBackups(api, references);
+        backups = new ClusterBackups(
+                api,
+                references::recoveries,
+                pauseEnd,
+                new BackgroundReads<>(clock, BackgroundReads.threads("pause-end"), failure -> failure, changed));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);
         ReconcileSteps steps = new ReconcileSteps(
                 clock,
@@ -114,7 +120,7 @@ final class ClusterWiring implements AutoCloseable {
                         directory,
                         settings.reloadSecureSettings()),
                 executor,
-                result -> backups.follow(result)
+                result -> backups.follow(result, references.repositories(result.cluster()))
                         .orAdvice(Optional.of(OptionalPermission.LostVolumes.missing())
                                 .filter(any -> !lostVolumes.isSufficient(result.cluster(), result.now()))),
                 watches);
@@ -145,6 +151,7 @@ final class ClusterWiring implements AutoCloseable {
         userSecrets.forget(id);
         kubernetesNodes.forget(id);
         volumeHosts.forget(id);
+        backups.pauses().forget(id);
         applier.forget(id);
     }
 

@@ -51,6 +51,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final InstantSource clock;
     private final ClusterDirectory directory;
     private final OperatorSettings settings;
+    private final ClusterBackups.PauseEnd pauseEnd;
     private final ChangeSignal<ElasticCluster> signal = new ChangeSignal<>(this::forget);
     private final ReconcileLock lock = new ReconcileLock();
     private final Map<ResourceID, ClusterState> states = new ConcurrentHashMap<>();
@@ -63,11 +64,12 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     /** @param directory gets the data about each cluster, for other controllers */
     public ElasticClusterReconciler(
-            KubernetesClient client, InstantSource clock, ClusterDirectory directory, OperatorSettings settings) {
+            KubernetesClient client, InstantSource clock, ClusterDirectory directory, OperatorSettings settings, ClusterBackups.PauseEnd pauseEnd) {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
         this.settings = settings;
+        this.pauseEnd = pauseEnd;
         this.monitor = new ElasticsearchMonitor(clock, HttpElasticsearch::new, signal::changed);
         this.publisher = new StatusPublisher(client);
         this.errors = new ErrorReporter<>(client, clock, ElasticCluster::new, ElasticClusterStatus.class, "Ready");
@@ -75,7 +77,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     @Override
     public List<EventSource<?, ElasticCluster>> prepareEventSources(EventSourceContext<ElasticCluster> context) {
-        ClusterWiring wired = new ClusterWiring(context, client, clock, settings, monitor, directory, signal::changed);
+        ClusterWiring wired = new ClusterWiring(context, client, clock, settings, monitor, directory, pauseEnd, signal::changed);
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());

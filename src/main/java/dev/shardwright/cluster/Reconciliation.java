@@ -6,6 +6,7 @@ import dev.shardwright.cluster.autoscaling.Autoscaler;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ReconcileResult;
@@ -64,7 +65,7 @@ public final class Reconciliation {
 
         // Plan.
         List<Problem> known = new ArrayList<>(credentials.problems());
-        RecoveryRule.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
+        AwaitedData.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
         Plan plan = planning.plan(cluster, seen, known, now);
 
         // Act.
@@ -87,7 +88,10 @@ public final class Reconciliation {
 
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
-        PollMode mode = disks.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode();
+        boolean opens = result.awaitsData()
+                && result.additions().recovery().stream().anyMatch(next -> !next.state().isOpen());
+        // Ready must not wait for the next steady poll.
+        PollMode mode = opens || disks.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode();
         Optional<Duration> background = steps.background().follow(asked, result, mode);
 
         // Report.
@@ -99,10 +103,9 @@ public final class Reconciliation {
         }
         Optional<Duration> status = reporting.publish(result, state.statusPace());
         // The Services open in the reconcile after the one that has recorded the end of the recovery.
-        Optional<Duration> recovery = result.additions()
-                .recovery()
-                .filter(any -> result.awaitsData())
-                .map(next -> next.state().isOpen() ? WHILE_RECOVERING : SOON);
+        Optional<Duration> recovery = Optional.of(
+                        opens && status.isEmpty() ? RequeuePolicy.AFTER_OWN_WRITE : WHILE_RECOVERING)
+                .filter(any -> result.awaitsData());
         return Stream.of(
                         state.requeues().after(result),
                         recovery,

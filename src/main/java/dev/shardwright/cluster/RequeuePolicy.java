@@ -23,8 +23,8 @@ final class RequeuePolicy {
     /** While a change is in progress, the cluster is reconciled again after this time, even without an event. */
     private static final Duration CHANGING = Duration.ofSeconds(10);
 
-    /** The start of a trial can end it at once, and the operator's own write of the result causes no event. */
-    private static final Duration AFTER_OWN_WRITE = Duration.ofMillis(100);
+    /** The operator's own write causes no event, for example that of the result of a trial that has ended at once. */
+    static final Duration AFTER_OWN_WRITE = Duration.ofMillis(100);
 
     private static final int MOST_DOUBLINGS = 6;
 

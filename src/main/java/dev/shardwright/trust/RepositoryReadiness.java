@@ -1,7 +1,7 @@
 package dev.shardwright.trust;
 
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -53,11 +53,9 @@ public final class RepositoryReadiness {
 
     /** Why snapshots cannot be restored. They can also while the cluster may not write there yet. */
     public static Optional<String> readBlocker(SnapshotRepository repository) {
-        boolean wasRead = ready(repository)
-                .filter(ready -> ConnectionReason.ClusterRestoring.isOf(ready)
-                        || (SnapshotReason.SecondWriter.isOf(ready)
-                                && EarlierSnapshots.in(repository).isPresent()))
-                .isPresent();
+        boolean wasRead = RecoveryChoice.in(repository).isPresent()
+                || (EarlierSnapshots.in(repository).isPresent()
+                        && ready(repository).filter(SnapshotReason.SecondWriter::isOf).isPresent());
         return wasRead ? Optional.empty() : blocker(repository);
     }
 

@@ -8,7 +8,7 @@ import dev.shardwright.api.RecoveryPointBuilder;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
-import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.recovery.plan.RecoveryState;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Map;

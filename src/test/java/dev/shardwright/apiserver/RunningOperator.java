@@ -20,6 +20,7 @@ import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.reconcile.ReconcileQueue;
 import dev.shardwright.lifecycle.IndexLifecycleReconciler;
 import dev.shardwright.operator.metrics.FleetMetrics;
+import dev.shardwright.recovery.RecoveryPauseEnd;
 import dev.shardwright.snapshot.backup.SnapshotReconciler;
 import dev.shardwright.snapshot.migration.MigrationReconciler;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
@@ -97,7 +98,7 @@ final class RunningOperator implements AutoCloseable {
         };
         ClusterDirectory clusters = new ClusterDirectory();
         connections = new ConnectionPool(clock);
-        reconciler = new ElasticClusterReconciler(client, clock, clusters, SETTINGS);
+        reconciler = new ElasticClusterReconciler(client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections));
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);

@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.shardwright.api.snapshot.Restore;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -147,6 +148,10 @@ class ArchitectureTest {
             .definedBy("dev.shardwright.content..")
             .layer("snapshot")
             .definedBy("dev.shardwright.snapshot..")
+            .layer("recovery steps")
+            .definedBy("dev.shardwright.recovery")
+            .layer("recovery plan")
+            .definedBy("dev.shardwright.recovery.plan")
             .layer("workflow reconcilers")
             .definedBy("dev.shardwright.workflow.reconcile..")
             .layer("connection")
@@ -194,13 +199,17 @@ class ArchitectureTest {
             .whereLayer("content")
             .mayOnlyBeAccessedByLayers("operator", "preview")
             .whereLayer("snapshot")
-            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "preview")
+            .mayOnlyBeAccessedByLayers("operator", "lifecycle", "preview", "recovery steps")
+            .whereLayer("recovery steps")
+            .mayOnlyBeAccessedByLayers("snapshot")
+            .whereLayer("recovery plan")
+            .mayOnlyAccessLayers("kubernetes", "api")
             .whereLayer("workflow reconcilers")
             .mayOnlyBeAccessedByLayers("operator", "lifecycle", "content", "snapshot")
             .whereLayer("connection")
-            .mayOnlyAccessLayers("cluster", "workflow", "elasticsearch", "kubernetes", "api")
+            .mayOnlyAccessLayers("cluster", "recovery plan", "workflow", "elasticsearch", "kubernetes", "api")
             .whereLayer("cluster")
-            .mayOnlyAccessLayers("capacity", "elasticsearch", "certificates", "kubernetes", "api")
+            .mayOnlyAccessLayers("recovery plan", "capacity", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")
@@ -225,6 +234,15 @@ class ArchitectureTest {
             .mayOnlyAccessLayers("certificates", "api")
             .whereLayer("certificates")
             .mayNotAccessAnyLayer();
+
+    @ArchTest
+    static final ArchRule onlyThePolicyAsksWhatARestoreIsFor = noClasses()
+            .that()
+            .resideInAPackage("dev.shardwright.snapshot.restore")
+            .and()
+            .doNotHaveSimpleName("RestorePolicy")
+            .should()
+            .callMethod(Restore.class, "purpose");
 
     /** It creates Snapshot resources before an upgrade, as a user does. */
     @ArchTest
@@ -284,6 +302,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(
                     "dev.shardwright.snapshot..",
+                    "dev.shardwright.recovery..",
                     "dev.shardwright.lifecycle..",
                     "dev.shardwright.content..",
                     "dev.shardwright.connection..",

@@ -7,6 +7,7 @@ import dev.shardwright.api.RecoveryPoint.Outcome;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.recovery.plan.RecoveryState;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

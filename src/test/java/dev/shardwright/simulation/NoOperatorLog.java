@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Turns off the operator's log. Logging each write of thousands of stories would take longer than the stories. */
-final class NoOperatorLog implements BeforeAllCallback, AfterAllCallback {
+public final class NoOperatorLog implements BeforeAllCallback, AfterAllCallback {
     // A strong reference: a logger loses its level when it is garbage collected.
     private static final Logger LOG = Logger.getLogger("dev.shardwright");
     private static final AtomicInteger CLASSES = new AtomicInteger();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Optional;
 
 /** What a repository has for spec.restoreFrom of its cluster. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -12,6 +13,9 @@ import java.util.List;
 public record RecoveryChoice(
         @JsonPropertyDescription("Digest of the cluster UUID and of spec.restoreFrom.")
         String request,
+
+        @JsonPropertyDescription("The generation of the repository that was read. Absent if a later read has failed.")
+        Long observedGeneration,
 
         @JsonPropertyDescription("How many Restores of the recovery had failed when the repository was read.")
         Integer failedAttempts,
@@ -49,5 +53,12 @@ public record RecoveryChoice(
         counted = Boolean.TRUE.equals(counted);
         leftOut = Copies.of(leftOut);
         alternatives = Copies.of(alternatives);
+    }
+
+    /** The choice, if the last read of the repository has succeeded, and was for its current spec. */
+    public static Optional<RecoveryChoice> in(SnapshotRepository repository) {
+        return Optional.ofNullable(repository.getStatus())
+                .map(SnapshotRepositoryStatus::recovery)
+                .filter(choice -> repository.getMetadata().getGeneration().equals(choice.observedGeneration()));
     }
 }

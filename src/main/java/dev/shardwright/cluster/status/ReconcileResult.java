@@ -30,6 +30,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.recovery.plan.RecoveryState;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -109,6 +110,10 @@ public record ReconcileResult(
     /** Whether the Services have no endpoints, because the data of spec.restoreFrom is not back. */
     public boolean awaitsData() {
         return AwaitedData.isMissing(cluster, seen, plan.bootstrap());
+    }
+
+    public RecoveryState recovery() {
+        return RecoveryState.of(Optional.ofNullable(cluster.getSpec().restoreFrom()), additions.recovery(), awaitsData());
     }
 
     /** The UUID of the cluster, or the last known one. */
@@ -214,9 +219,10 @@ public record ReconcileResult(
         return FailedStep.current(seen, plan);
     }
 
-    /** What the nodes run otherwise than the spec asks for. */
+    /** What the nodes run otherwise than the spec asks for. A recovery overrides settings on purpose. */
     Optional<Problem> difference() {
-        return SpecComparison.of(cluster, plan);
+        return SpecComparison.of(cluster, plan)
+                .filter(found -> found.reason() == ConditionReason.VersionDiffers || !awaitsData());
     }
 
     boolean isRed() {

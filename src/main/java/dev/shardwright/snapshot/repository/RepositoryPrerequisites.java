@@ -9,13 +9,14 @@ import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
+import dev.shardwright.recovery.plan.RepositoryAccess;
 import dev.shardwright.workflow.FailedException;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Collection;
 import java.util.Optional;
 
 /** What must be true before the operator sends requests about a repository to its cluster. */
-record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferences references) {
+record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferences references, RepositoryAccess access) {
     /** Throws a FailedException with the first problem. */
     void check() {
         require(SnapshotReason.InvalidSpec, Registration.problem(repository));
@@ -60,20 +61,11 @@ record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferenc
     }
 
     private void requireOnly(Writer writer) {
-        // A recovery only reads.
-        if (mustBeOnlyWriter()
-                && references.recovery(repository).awaited(repository).isEmpty()) {
+        if (access == RepositoryAccess.WRITER) {
             require(
                     SnapshotReason.SecondWriter,
                     RepositoryConflicts.other(repository, writer, references.near(writer), references::credentials));
         }
-    }
-
-    /** Whether no other cluster may write to the storage location. */
-    boolean mustBeOnlyWriter() {
-        return !repository.getSpec().readOnly()
-                && (!repository.getSpec().allowSecondWriter()
-                        || references.recovery(repository).from().isPresent());
     }
 
     /** The operator adds credentials only to the keystores of ElasticClusters. */

@@ -3,6 +3,8 @@ package dev.shardwright.snapshot.repository;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.RecoveryChoiceBuilder;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -32,7 +34,7 @@ import java.util.Set;
 record RepositoryReport(
         SnapshotRepository resource, Registration wanted, int members, boolean isFirstCheck, Instant now) {
     static final String READY = "Ready";
-    static final String RESTORING =
+    private static final String RESTORING =
             "the repository is only read until spec.restoreFrom has brought the data of its cluster back";
     private static final String SECOND_WRITER =
             ". Warning: with allowSecondWriter, an empty or a second cluster also writes here. Remove it";
@@ -48,15 +50,30 @@ record RepositoryReport(
 
     /** The repository cannot be used. */
     SnapshotRepositoryStatus failed(Reason reason, String message) {
-        return with("False", reason, message);
+        return unread(with("False", reason, message));
     }
 
-    SnapshotRepositoryStatus restoring() {
-        return unknown(ConnectionReason.ClusterRestoring, RESTORING);
+    SnapshotRepositoryStatus restoring(Optional<RecoveryChoice> choice) {
+        return unknown(ConnectionReason.ClusterRestoring, RESTORING).toBuilder()
+                .recovery(choice.orElse(null))
+                .earlier(null)
+                .recoveryPoint(null)
+                .build();
     }
 
     SnapshotRepositoryStatus unknown(Reason reason, String message) {
-        return with("Unknown", reason, message);
+        return unread(with("Unknown", reason, message));
+    }
+
+    /** The choice no longer counts. It stays, because the result of a running recovery quotes its notes. */
+    private static SnapshotRepositoryStatus unread(SnapshotRepositoryStatus status) {
+        return status.recovery() == null
+                ? status
+                : status.toBuilder()
+                        .recovery(RecoveryChoiceBuilder.builder(status.recovery())
+                                .observedGeneration(null)
+                                .build())
+                        .build();
     }
 
     /**

@@ -1,15 +1,12 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
-import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
-import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -19,6 +16,8 @@ import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.recovery.plan.RecoveryState;
+import dev.shardwright.recovery.plan.RepositoryAccess;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
@@ -62,6 +61,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
     private final TargetCluster cluster;
     private final Memory memory;
     private final Registration wanted;
+    private final RecoveryState recovery;
+    private final RepositoryAccess access;
     private Duration retry = RETRY;
 
     /** What the status does not contain. It is lost when the operator restarts. */
@@ -102,29 +103,26 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
         this.memory = memory;
         this.wanted = Registration.of(run.resource());
+        this.recovery = references.recovery(run.resource());
+        this.access = RepositoryAccess.of(run.resource().getSpec(), recovery);
     }
 
     @Override
     public void run() {
         references.cluster(run.resource()).requireSeen();
         try {
-            RecoveryState recovery = references.recovery(run.resource());
-            new RepositoryPrerequisites(run.resource(), references).check();
+            new RepositoryPrerequisites(run.resource(), references, access).check();
             if (!recovery.equals(references.recovery(run.resource()))) {
                 run.repeatAfter(POLL); // The checks were made for another state.
                 return;
             }
-            if (recovery.awaited(run.resource()).isPresent()) {
-                serveRecovery(recovery.from().orElseThrow(), recovery.failedAttempts());
+            if (access == RepositoryAccess.RECOVERY_ONLY) {
+                serveRecovery();
                 return;
             }
             copyDoubt();
             if (!isVerified()) {
                 boolean isNew = register();
-                if (recovery.isOpen() && run.resource().getSpec().readOnly()) {
-                    // The restore can bring back the cluster's copy of a doubt, which the check must see.
-                    throw new FailedException(ConnectionReason.ClusterRestoring, RepositoryReport.RESTORING);
-                }
                 memory.recoveryPoint.holdRetention(run, references);
                 if (isNew || !isVerifiedByEarlierProcess()) {
                     verify();
@@ -147,24 +145,24 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
     }
 
-    /** Until the data is back, the repository is only read, whoever else writes there. */
-    private void serveRecovery(RestoreFrom from, int failedAttempts) {
-        String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
-        registerReadOnly();
+    private void serveRecovery() {
+        if (wanted.isOfOthers()) {
+            register();
+        } else {
+            registerReadOnly();
+        }
         require(api -> api.verifyRepository(wanted.name()));
-        RecoveryChoice choice = RecoveryChoiceReport.of(
+        String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
+        Optional<RecoveryChoice> choice = recovery.awaited(run.resource()).map(from -> RecoveryChoiceReport.of(
                         catalog(),
                         WantedSnapshot.forRecovery(
                                 from, run.resource().getSpec().readOnly()))
                 .request(RecoveryState.request(uuid, from))
-                .failedAttempts(failedAttempts)
-                .build();
-        run.write(report().restoring().toBuilder()
-                .recovery(choice)
-                .earlier(null)
-                .recoveryPoint(null)
+                .failedAttempts(recovery.failedAttempts())
+                .observedGeneration(run.resource().getMetadata().getGeneration())
                 .build());
-        run.repeatAfter(choice.snapshot() == null ? RETRY : VERIFICATION_PERIOD);
+        run.write(report().restoring(choice));
+        run.repeatAfter(choice.isPresent() && choice.get().snapshot() == null ? RETRY : VERIFICATION_PERIOD);
     }
 
     /** A registration cannot be replaced while a restore uses it. */
@@ -237,7 +235,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         Optional<RepositoryInfo> found = registration();
         if (isUsable(found)) {
             if (wanted.isOfOthers() && found.isPresent()) {
-                new RepositoryPrerequisites(run.resource(), references).checkExisting(found.get());
+                new RepositoryPrerequisites(run.resource(), references, access).checkExisting(found.get());
             }
             return false;
         }
@@ -271,7 +269,6 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             return;
         }
         registerReadOnly();
-        RecoveryState recovery = references.recovery(run.resource());
         SnapshotCatalog catalog = catalog();
         Optional<EarlierSnapshots> earlier = Succession.ofOtherWriter(catalog, uuid.get())
                 .map(any -> new Succession(
@@ -283,13 +280,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))
                 .build());
-        if (earlier.isPresent() && recovery.isOpen()) {
-            retry = VERIFICATION_PERIOD;
-            throw new FailedException(ConnectionReason.ClusterRestoring, RepositoryReport.RESTORING);
-        }
         if (earlier.isPresent()
                 && !earlier.get().succeeded()
-                && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
+                && access == RepositoryAccess.WRITER) {
             retry = VERIFICATION_PERIOD;
             throw new FailedException(
                     SnapshotReason.SecondWriter,
@@ -300,7 +293,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             + Succession.refusal(run.resource(), earlier.get()));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
-        if (!unknown.isEmpty() && new RepositoryPrerequisites(run.resource(), references).mustBeOnlyWriter()) {
+        if (!unknown.isEmpty() && access == RepositoryAccess.WRITER) {
             throw new FailedException(SnapshotReason.NotVerified, Succession.unknownWriter(unknown));
         }
     }

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.Verification;
@@ -184,7 +183,8 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
     public boolean isAwaited(Restore restore) {
         return repository(restore)
                 .flatMap(repository -> link.entry(restore, repository.getSpec()))
-                .filter(entry -> entry.recovery().isOpen() && restore.hasOwnerReferenceFor(entry.uid()))
+                .filter(entry -> entry.recovery().isOpen() && entry.recovery().from().isPresent())
+                .filter(entry -> restore.hasOwnerReferenceFor(entry.uid()))
                 .isPresent();
     }
 }

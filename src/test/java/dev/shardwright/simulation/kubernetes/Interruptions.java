@@ -5,12 +5,14 @@ import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
 import java.net.HttpURLConnection;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Interrupts the operator's calls with API errors, before or after the write takes effect, and with crashes. */
 public final class Interruptions {
     private final SeededRandom random;
     private final Trace trace;
     private Set<String> failing = Set.of();
+    private Predicate<String> crashesAt = moment -> false;
     private int errors;
     private int crashes;
 
@@ -34,6 +36,11 @@ public final class Interruptions {
         crashes = crashPercent;
     }
 
+    /** The operator also crashes at these moments, such as "before status". */
+    public void crashAt(Predicate<String> moments) {
+        crashesAt = moments;
+    }
+
     /** From now on, these calls always fail. */
     public void fail(Set<String> effects) {
         failing = Set.copyOf(effects);
@@ -54,7 +61,7 @@ public final class Interruptions {
 
     /** May crash between two calls. No API error is possible here. */
     public void between(String effect) {
-        if (random.percent(crashes)) {
+        if (random.percent(crashes) || crashesAt.test(effect)) {
             trace.count(Fault.CRASH);
             trace.log("operator", "CRASHES at: ", effect);
             throw new OperatorCrash(effect);

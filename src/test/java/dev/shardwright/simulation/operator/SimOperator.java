@@ -242,7 +242,7 @@ public final class SimOperator {
         return statusWrites;
     }
 
-    void wake() {
+    public void wake() {
         process.filter(l -> !l.due).ifPresent(l -> {
             l.due = true;
             clock.after(random.between(1, 250), () -> alive(l.monitor, () -> reconcile(l)));

@@ -5,9 +5,9 @@ import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -2,11 +2,12 @@ package dev.shardwright.snapshot.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
-import dev.shardwright.cluster.RecoveryState;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.trust.RepositoryReadiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -99,6 +100,16 @@ class SuccessionTest {
         world.operator.lose("listSnapshots");
         world.reconcile();
         assertThat(world.resource.getStatus().recovery()).isNull();
+    }
+
+    @Test
+    void choiceDoesNotCountAfterAFailedRead() {
+        assertThat(lost.choice("").snapshots()).isZero();
+        assertThat(RecoveryChoice.in(world.resource)).isPresent();
+        world.operator.lose("listSnapshots");
+        world.reconcile();
+        assertThat(RecoveryChoice.in(world.resource)).isEmpty();
+        assertThat(RepositoryReadiness.readBlocker(world.resource)).isPresent();
     }
 
     @Test

@@ -7,7 +7,7 @@ import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.cluster.RecoveryState;
+import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.TestCopies;
 import io.fabric8.kubernetes.api.model.ConfigMap;

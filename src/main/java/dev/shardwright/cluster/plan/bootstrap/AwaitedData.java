@@ -1,13 +1,22 @@
 package dev.shardwright.cluster.plan.bootstrap;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.StalledRule;
+import dev.shardwright.recovery.plan.RecoveryRule;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** The rule that an empty cluster never passes for the one that was lost. */
@@ -25,6 +34,23 @@ public final class AwaitedData {
         return (forms && cluster.getSpec().restoreFrom() != null)
                 || recorded(cluster).map(recovery -> recovery.state().isOpen()).orElseGet(() -> seen.claims().stream()
                         .anyMatch(AwaitedData::isMarked));
+    }
+
+    /** Nodes load the keys of a repository when they start, so the first ones wait for it. */
+    public static Optional<Problem> beforeFirstNode(
+            ElasticCluster cluster, Observation seen, List<SnapshotRepository> repositories, Instant now) {
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        if (from == null
+                || cluster.getSpec().takesOver()
+                || !seen.statefulSets().isEmpty()
+                || !seen.claims().isEmpty()
+                || repositories.stream().anyMatch(from::names)) {
+            return Optional.empty();
+        }
+        boolean isLate = now.isAfter(Timestamps.created(cluster).plus(StalledRule.LONGEST_WAIT));
+        return Optional.of(new Problem(
+                isLate ? ConditionReason.RecoveryBlocked : ConditionReason.WaitingForRepository,
+                "spec.restoreFrom: " + RecoveryRule.missing(from)));
     }
 
     public static Optional<RecoveryStatus> recorded(ElasticCluster cluster) {

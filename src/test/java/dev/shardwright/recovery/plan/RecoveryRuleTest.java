@@ -1,21 +1,22 @@
-package dev.shardwright.cluster;
+package dev.shardwright.recovery.plan;
 
-import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.api.snapshot.RestoreSpec;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus.State;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapRule;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryRuleTest {
     private static final String FOUND =
@@ -48,7 +50,7 @@ class RecoveryRuleTest {
                         readOnly,
                         reason,
                         RecoveryState.request(Fixtures.UUID, cluster.getSpec().restoreFrom()),
-                        choice),
+                        reason.equals("ClusterRestoring") ? "observedGeneration: 1, " + choice : choice),
                 SnapshotRepository.class);
     }
 
@@ -191,6 +193,40 @@ class RecoveryRuleTest {
         restores.removeLast();
         end(next(repository), "True", "Verified");
         assertThat(next(repository).status().state()).isEqualTo(State.Restored);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no node. Add nodes, or restore without these settings: spec.ignoreIndexSettings: [a.b, c] | no node. Add nodes
+            a is mounted. Add its repository, or set spec.mountedIndices to Skip; b is red            | a is mounted. Add its repository; b is red
+            a lacks shards: set spec.partial to true, or select others in spec.indices               | a lacks shards
+            a exists. Delete it. Then create a new Restore                                           | a exists. Delete it
+            pods get unready. Change spec.update.restartTrigger                                      | pods get unready. Change spec.update.restartTrigger
+            """)
+    void advisesNoFieldOfARestore(String result, String shown) {
+        SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
+        end(next(repository), "False", "CountMismatch");
+        restores.getFirst().getStatus().conditions().getFirst().setMessage(result);
+        assertThat(next(repository).status().message()).contains("not restored: " + shown + ". To try again");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ClusterNotFormed, false", "CheckingLocation, false", "ClusterRestoring, true", "BucketMissing, true"})
+    void attemptWaitsUntilOtherRepositoriesWereTried(String reason, boolean starts) {
+        SnapshotRepository other = repository(false, reason, "");
+        other.getMetadata().setName("archive");
+        List<SnapshotRepository> both = List.of(other, repository(false, "ClusterRestoring", FOUND));
+        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), both, restores);
+        assertThat(rule.next().create().isPresent()).isEqualTo(starts);
+    }
+
+    @Test
+    void resultLeadsToAllOverriddenSettings() {
+        SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
+        end(next(repository), "True", "Verified");
+        Restore restore = restores.getFirst();
+        restore.setStatus(restore.getStatus().toBuilder().overridden(List.of("a", "b")).build());
+        assertThat(next(repository).status().message()).contains("settings (2): kubectl -n ns describe esrestore es-");
     }
 
     @Test

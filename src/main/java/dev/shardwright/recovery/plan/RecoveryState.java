@@ -1,9 +1,8 @@
-package dev.shardwright.cluster;
+package dev.shardwright.recovery.plan;
 
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.kubernetes.Digest;
 import java.util.List;
 import java.util.Optional;
@@ -27,22 +26,14 @@ public record RecoveryState(
         this(from, isOpen, isRestored, from, 0);
     }
 
-    static RecoveryState of(ReconcileResult result) {
+    /** @param status absent if the cluster has formed without spec.restoreFrom */
+    public static RecoveryState of(Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen) {
         return new RecoveryState(
-                result.additions()
-                        .recovery()
-                        .map(any -> result.cluster().getSpec().restoreFrom()),
-                result.awaitsData(),
-                !result.awaitsData()
-                        && result.additions()
-                                .recovery()
-                                .filter(recovery -> recovery.state() == RecoveryStatus.State.Restored)
-                                .isPresent(),
-                Optional.ofNullable(result.cluster().getSpec().restoreFrom()),
-                result.additions()
-                        .recovery()
-                        .map(RecoveryStatus::failedAttempts)
-                        .orElse(0));
+                status.flatMap(any -> declared),
+                isOpen,
+                !isOpen && status.map(RecoveryStatus::state).equals(Optional.of(RecoveryStatus.State.Restored)),
+                declared,
+                status.map(RecoveryStatus::failedAttempts).orElse(0));
     }
 
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */

@@ -1,0 +1,49 @@
+package dev.shardwright.simulation.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.backup.SnapshotTurns;
+import dev.shardwright.snapshot.repository.SimulatedRepository;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A cluster with two repositories that has taken a snapshot. Stories do not change it.
+ *
+ * @param repositories the first one is that of spec.restoreFrom
+ */
+record OriginalCluster(FakeElasticsearch data, List<SnapshotRepository> repositories, Optional<String> home) {
+    static OriginalCluster withSnapshot() {
+        BackupNamespace namespace = new BackupNamespace(1);
+        SharedFilesCluster data = namespace.cluster;
+        data.snapshotDuration = Duration.ofSeconds(1);
+        for (String name : List.of("orders", "customers")) {
+            data.write(data.add(new FakeIndex(name, "lost-" + name, 1, Map.of())));
+        }
+        SimulatedRepository archive = new SimulatedRepository(
+                namespace.operator,
+                data,
+                namespace.add(SnapshotRepository.class, "archive", "clusterRef: {name: es}, s3: {bucket: archive}"));
+        Stream.of(archive, namespace.repository)
+                .forEach(repository -> repository.resource.getMetadata().setNamespace("production"));
+        archive.reconcile();
+        namespace.repository.reconcile();
+        Snapshot snapshot = namespace.add(Snapshot.class, "last", "repositoryRef: {name: backups}");
+        SnapshotTurns turns = new SnapshotTurns(namespace);
+        for (int second = 0; second < 10 && !snapshot.hasFinished(); second++) {
+            turns.run(snapshot);
+            data.clock.advance(Duration.ofSeconds(1));
+        }
+        assertThat(Conditions.isTrue(snapshot, "Succeeded")).isTrue();
+        List<SnapshotRepository> repositories = List.of(namespace.repository(), archive.resource);
+        return new OriginalCluster(data, repositories, turns.home(snapshot));
+    }
+}

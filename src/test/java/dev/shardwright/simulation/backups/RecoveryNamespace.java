@@ -1,0 +1,259 @@
+package dev.shardwright.simulation.backups;
+
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.cluster.ClusterBackups;
+import dev.shardwright.cluster.ReconcileSteps;
+import dev.shardwright.cluster.Reconciliation;
+import dev.shardwright.cluster.actions.NoKubernetes;
+import dev.shardwright.cluster.observation.PollScheduler;
+import dev.shardwright.connection.LinkState;
+import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.fakes.SimulatedOperator.Receiver;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.cache.BackgroundReads;
+import dev.shardwright.recovery.RecoveryPauseEnd;
+import dev.shardwright.recovery.plan.RecoveryState;
+import dev.shardwright.simulation.SeededRandom;
+import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.operator.ReconciliationFactory;
+import dev.shardwright.simulation.operator.SimResource;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
+import dev.shardwright.snapshot.repository.SimulatedRepository;
+import dev.shardwright.snapshot.restore.RecoveryAttempt;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A new namespace with the real controllers of the cluster, its repositories and its Restores. They wake each other as
+ * their informers do. The nodes are those of a {@link World}, and their data is in a {@link FakeElasticsearch}.
+ */
+public final class RecoveryNamespace extends NoKubernetes implements RepositoryStatuses {
+    private static final Set<String> WRITES = Stream.of(DataApi.class.getMethods())
+            .filter(method -> method.getGenericReturnType().getTypeName().matches(".*(Done|Deletion|WriteBlock)>+"))
+            .map(Method::getName)
+            .collect(Collectors.toUnmodifiableSet());
+
+    final World world;
+    final FakeElasticsearch data;
+    final List<Repository> repositories = new ArrayList<>();
+    final List<RecoveryAttempt> attempts = new ArrayList<>();
+
+    private final SimulatedOperator operator;
+    private final TargetClusters clusters;
+    private final Predicate<String> killsAt;
+    private Optional<Entry> directory = Optional.empty();
+
+    private record Entry(Optional<String> uuid, RecoveryState recovery) {}
+
+    /** @param killsAt is asked before and after each write of the operator */
+    RecoveryNamespace(ElasticClusterSpec spec, Predicate<String> killsAt) {
+        this.killsAt = killsAt;
+        world = new World(new SeededRandom(1), spec, true, this::withBackups, false);
+        data = new FakeElasticsearch(world.clock());
+        operator = new SimulatedOperator(world.clock(), 1);
+        DataApi client = operator.clientFor(data);
+        clusters = new TargetClusters(endpoint -> client);
+        operator.downtime = () -> Duration.ofSeconds(2);
+        operator.whenStarted = this::start;
+        operator.outcomes = this::outcome;
+        world.interruptions().crashAt(moment -> !moment.matches("\\w+ (read|list|dry run) .*") && kills(moment));
+    }
+
+    void start() {
+        world.operator().start();
+        repositories.forEach(Repository::restartOperator);
+        repositories.forEach(Repository::wake);
+    }
+
+    /** Runs all events until the condition holds, or for this time. */
+    void run(Duration longest, BooleanSupplier until) {
+        Instant end = world.clock().instant().plus(longest);
+        while (!until.getAsBoolean() && world.clock().instant().isBefore(end)) {
+            world.clock().advance(Duration.ofMillis(100));
+            for (RecoveryAttempt attempt : List.copyOf(attempts)) {
+                attempt.end = end;
+                boolean hasWork = !attempt.resource.hasFinished() || attempt.resource.isMarkedForDeletion();
+                if (hasWork && operator.isAlive() && attempt.reconcile(clusters)) {
+                    attempts.remove(attempt);
+                    wakeCluster();
+                }
+            }
+        }
+    }
+
+    public void wakeCluster() {
+        world.operator().wake();
+    }
+
+    private RequestOutcome outcome(Receiver receiver) {
+        if (receiver == Receiver.Elasticsearch && !WRITES.contains(operator.request)) {
+            return RequestOutcome.Answered;
+        }
+        if (kills("before " + receiver + " " + operator.request)) {
+            return RequestOutcome.KilledBefore;
+        }
+        return kills("after " + receiver + " " + operator.request) ? RequestOutcome.KilledAfter : RequestOutcome.Answered;
+    }
+
+    private boolean kills(String moment) {
+        if (killsAt.test(moment)) {
+            world.operator().stop();
+            operator.kill();
+            directory = Optional.empty();
+        }
+        return !operator.isAlive();
+    }
+
+    private Reconciliation withBackups(ReconcileSteps steps) {
+        ClusterBackups backups = new ClusterBackups(
+                this,
+                cluster -> attempts.stream().map(attempt -> attempt.resource).toList(),
+                new RecoveryPauseEnd(clusters),
+                new BackgroundReads<>(world.clock(), this::soon, failure -> failure, cluster -> wakeCluster()));
+        return ReconciliationFactory.REAL.make(new ReconcileSteps(
+                steps.clock(),
+                steps.observer(),
+                steps.labels(),
+                cluster -> list(SimResource.NAMESPACE),
+                steps.credentials(),
+                steps.executor(),
+                result -> backups.follow(result, list(SimResource.NAMESPACE)),
+                (cluster, result, mode) -> {
+                    Optional<Entry> next = Optional.of(new Entry(result.plan().bootstrap().uuid(), result.recovery()));
+                    if (!next.equals(directory)) {
+                        directory = next;
+                        repositories.forEach(Repository::wake);
+                    }
+                    return steps.background().follow(cluster, result, mode);
+                }));
+    }
+
+    private void soon(Runnable task) {
+        world.clock().after(10, () -> {
+            if (operator.isAlive()) {
+                task.run();
+            }
+        });
+    }
+
+    @Override
+    public <T extends HasMetadata> T patchMetadata(T object, Map<String, String> labels, Map<String, String> annotations) {
+        return world.kubernetes().patchMetadata(object, labels, annotations);
+    }
+
+    @Override
+    public <T extends HasMetadata> T create(T object) {
+        world.interruptions().before("create Restore");
+        attempts.add(new RecoveryAttempt(this, repositories.getFirst(), identified((Restore) object)));
+        wakeCluster();
+        world.interruptions().after("create Restore");
+        return object;
+    }
+
+    @Override
+    public void delete(HasMetadata object) {
+        world.interruptions().before("delete Restore");
+        markDeleted(object);
+        world.interruptions().after("delete Restore");
+    }
+
+    void markDeleted(HasMetadata object) {
+        object.getMetadata().setDeletionTimestamp(Timestamps.text(world.clock().instant()));
+    }
+
+    @Override
+    public List<SnapshotRepository> list(String namespace) {
+        return repositories.stream().map(repository -> repository.resource).toList();
+    }
+
+    @Override
+    public void write(SnapshotRepository seen, SnapshotRepositoryStatus status) {
+        repositories.getFirst().write(seen, status);
+    }
+
+    /** Applies the manifest of this repository. */
+    Repository apply(SnapshotRepository original, Optional<String> home) {
+        SnapshotRepository resource = new SnapshotRepository();
+        resource.getMetadata().setName(original.getMetadata().getName());
+        resource.getMetadata().setNamespace(SimResource.NAMESPACE);
+        resource.setSpec(original.getSpec());
+        repositories.add(new Repository(identified(resource), home));
+        return repositories.getLast();
+    }
+
+    private <T extends HasMetadata> T identified(T object) {
+        object.getMetadata().setUid("uid-of-" + data.newId());
+        object.getMetadata().setGeneration(1L);
+        object.getMetadata().setCreationTimestamp(Timestamps.text(world.clock().instant()));
+        return object;
+    }
+
+    final class Repository extends SimulatedRepository {
+        private final Optional<String> home;
+        private PollScheduler.Timer next = () -> {};
+
+        Repository(SnapshotRepository resource, Optional<String> home) {
+            super(RecoveryNamespace.this.operator, data, resource);
+            this.home = home;
+            storesJson = false;
+        }
+
+        @Override
+        public void wake() {
+            soon(() -> {
+                next.cancel();
+                reconcile();
+                next = clock.timer(pause, this::wake);
+            });
+        }
+
+        @Override
+        protected void afterWrite(SnapshotRepository before) {
+            wakeCluster();
+            attempts.forEach(RecoveryAttempt::wake);
+        }
+
+        @Override
+        public LinkState cluster(SnapshotRepository repository) {
+            return directory
+                    .map(entry -> entry.uuid().isPresent()
+                            ? FOUND
+                            : new LinkState.Unusable(ConnectionReason.ClusterNotFormed, "it has not formed"))
+                    .orElseGet(LinkState.NotSeenYet::new);
+        }
+
+        @Override
+        public Optional<String> clusterUuid(SnapshotRepository repository) {
+            return directory.flatMap(Entry::uuid);
+        }
+
+        @Override
+        public RecoveryState recovery(SnapshotRepository repository) {
+            return directory.map(Entry::recovery).orElse(RecoveryState.NONE);
+        }
+
+        @Override
+        public Optional<String> home(SnapshotRepository repository) {
+            return home;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.shardwright.simulation.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.shardwright.simulation.NoOperatorLog;
+import dev.shardwright.simulation.Stories;
+import dev.shardwright.simulation.backups.RecoveryStory.Plot;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("simulation")
+@ExtendWith(NoOperatorLog.class)
+@Execution(ExecutionMode.CONCURRENT)
+class RecoverySimulationTest {
+    /** Most writes are the same in all plots, so {@code make test} divides the moments among them. */
+    @ParameterizedTest
+    @EnumSource
+    void operatorIsKilledAtEachWrite(Plot plot) {
+        List<String> moments = new RecoveryStory(plot, 0).simulate().moments;
+        List<Plot> plots = Stories.ALL ? List.of(plot) : List.of(Plot.values());
+        assertThat(IntStream.range(0, moments.size()).filter(moment -> plots.get(moment % plots.size()) == plot))
+                .isNotEmpty()
+                .allSatisfy(moment -> assertThatCode(new RecoveryStory(plot, moment + 1)::simulate)
+                        .as(moments.get(moment))
+                        .doesNotThrowAnyException());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void userCanStopLifecyclesAfterwards(Plot plot) {
+        assertThat(new RecoveryStory(plot, 0).simulate().startsStoppedLifecycles()).isFalse();
+    }
+
+    @Test
+    void noControllerWaitsForATimer() {
+        assertThat(new RecoveryStory(Plot.Undisturbed, 0).simulate().handOvers()).isLessThan(Duration.ofSeconds(1));
+    }
+}

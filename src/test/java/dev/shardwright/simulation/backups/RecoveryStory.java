@@ -1,0 +1,227 @@
+package dev.shardwright.simulation.backups;
+
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.operator.SimResource;
+import dev.shardwright.snapshot.repository.SimulatedRepository;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The manifests of a cluster are applied to an empty namespace, and only its bucket is left. */
+final class RecoveryStory {
+    private static final OriginalCluster ORIGINAL = OriginalCluster.withSnapshot();
+    private static final String NODES = """
+            version: 8.19.21
+            nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
+            """;
+    private static final String FROM = "restoreFrom: {repositoryRef: {name: backups}}";
+
+    /** A shard takes two of these steps, in milliseconds. */
+    private static final int STEP = 250;
+
+    enum Plot {
+        Undisturbed(State.Restored, false),
+        FirstAttemptFails(State.Restored, true),
+        StatusIsLost(State.Restored, false),
+        UserRepeatsAFailedAttempt(State.Restored, true),
+        RehearsalBesideTheOriginal(State.Restored, false),
+        CancelledDuringTheCopy(State.Cancelled, false),
+        CancelledAfterAFailure(State.Cancelled, true),
+        CancelledWithoutRestoreAndRepositories(State.Cancelled, true),
+        BucketIsEmptyAfterAFailure(State.StartedEmpty, true);
+
+        private final State end;
+        private final boolean failsOnce;
+
+        Plot(State end, boolean failsOnce) {
+            this.end = end;
+            this.failsOnce = failsOnce;
+        }
+    }
+
+    /** The moments before and after each write of the operator. */
+    final List<String> moments = new ArrayList<>();
+
+    private final Plot plot;
+    private final int killAt;
+    private final RecoveryNamespace namespace;
+    private final World world;
+    private final FakeElasticsearch data;
+    private boolean hasTurned;
+    private boolean hasFailed;
+    private boolean hasOpened;
+    private Duration handOvers = Duration.ZERO;
+
+    /** @param killAt the number of a moment, from 1; 0 for none */
+    RecoveryStory(Plot plot, int killAt) {
+        this.plot = plot;
+        this.killAt = killAt;
+        namespace = new RecoveryNamespace(Fixtures.cluster(NODES + FROM).getSpec(), this::killsAt);
+        world = namespace.world;
+        data = namespace.data;
+    }
+
+    RecoveryStory simulate() {
+        world.clock().advance(Duration.ofSeconds(10));
+        data.snapshots.putAll(ORIGINAL.data().snapshots);
+        for (SnapshotRepository original : ORIGINAL.repositories()) {
+            if (plot == Plot.RehearsalBesideTheOriginal) {
+                namespace.apply(original, Optional.of("elsewhere")).others.add(original);
+            } else {
+                namespace.apply(original, ORIGINAL.home());
+            }
+        }
+        namespace.start();
+        step();
+        namespace.run(Duration.ofMinutes(6), this::hasEnded);
+        require(hasEnded(), "the recovery does not end");
+        require(hasFailed == plot.failsOnce, "an attempt fails without a cause, or succeeds despite one");
+        return this;
+    }
+
+    /** Whether a new process of the operator starts ILM after a user has stopped it, and has deleted the Restores. */
+    boolean startsStoppedLifecycles() {
+        data.runsPolicies = false;
+        deleteRestores();
+        world.operator().stop();
+        namespace.start();
+        namespace.run(Duration.ofMinutes(1), () -> data.runsPolicies);
+        return data.runsPolicies;
+    }
+
+    /** For how long the node was ready and no shard was copied, before the Service opened. */
+    Duration handOvers() {
+        return handOvers;
+    }
+
+    private boolean killsAt(String moment) {
+        check();
+        moments.add(moment);
+        return moments.size() == killAt;
+    }
+
+    private void step() {
+        check();
+        boolean isCopying = data.indices.values().stream().anyMatch(index -> !index.allShardsStarted());
+        hasFailed |= !hasTurned && namespace.attempts.stream()
+                .anyMatch(attempt -> attempt.resource.hasFinished() && !Conditions.isTrue(attempt.resource, "Succeeded"));
+        if (!hasTurned && (plot.failsOnce ? hasFailed : isCopying)) {
+            hasTurned = true;
+            turn();
+        }
+        if (plot.failsOnce && !hasFailed && data.indices.containsKey("orders")) {
+            // An interrupted attempt is repeated, and one with a corrupt file is not.
+            data.indices.get("orders").shards.set(0, plot == Plot.FirstAttemptFails ? FakeIndex.Shard.LOST : FakeIndex.Shard.ALLOCATION_FAILED);
+        }
+        if (!hasTurned || plot.end == State.Restored) {
+            data.copyShards();
+        }
+        if (!isCopying && !hasOpened && world.store().list(Pod.class).stream().anyMatch(Readiness::isPodReady)) {
+            handOvers = handOvers.plusMillis(STEP);
+        }
+        world.clock().after(STEP, this::step);
+    }
+
+    /** What happens during the first attempt, or after its failure. */
+    private void turn() {
+        switch (plot) {
+            case StatusIsLost -> {
+                world.resource().replace(world.resource().live().getSpec());
+                world.operator().specChanged();
+            }
+            case UserRepeatsAFailedAttempt -> deleteRestores();
+            case CancelledWithoutRestoreAndRepositories -> {
+                deleteRestores();
+                namespace.repositories.forEach(repository -> repository.stopAfter(0));
+                namespace.repositories.clear();
+            }
+            case BucketIsEmptyAfterAFailure -> {
+                deleteRestores();
+                data.snapshots.clear();
+                namespace.repositories.forEach(SimulatedRepository::wake);
+            }
+            default -> {}
+        }
+        if (plot.end == State.Cancelled) {
+            world.edit(Fixtures.cluster(NODES).getSpec());
+        }
+    }
+
+    private void deleteRestores() {
+        namespace.attempts.forEach(attempt -> namespace.markDeleted(attempt.resource));
+    }
+
+    private void check() {
+        boolean isOpen = world.store()
+                .get(Service.class, Names.httpService(SimResource.NAME))
+                .filter(service -> !service.getSpec().getSelector().containsKey(Names.GROUP + "/restored"))
+                .isPresent();
+        boolean mayEnd = plot.end == State.Restored ? hasAllData() : hasTurned;
+        if (isOpen && !hasOpened) {
+            require(mayEnd, "the Service opens without the data");
+            require(
+                    namespace.attempts.stream().allMatch(attempt -> attempt.resource.hasFinished()),
+                    "the Service opens while a Restore runs");
+            require(data.runsPolicies && data.transientSettings.isEmpty(), "the pause outlasts the recovery");
+            hasOpened = true;
+        }
+        require(isOpen == hasOpened, "the Service closes again");
+        require(mayEnd || !hasOpened, "data is missing");
+        require(writers() == 0 || (mayWrite() && mayEnd), "a second or an empty cluster writes to the bucket");
+        if (!mayEnd && !data.indices.isEmpty()) {
+            require(!data.runsPolicies, "lifecycles run before the end");
+            require(data.repositories.containsKey("archive"), "mounted indices would not find their repository");
+        }
+    }
+
+    private boolean hasAllData() {
+        return ORIGINAL.data().indices.values().stream().allMatch(lost -> {
+            FakeIndex index = data.indices.get(lost.name);
+            return index != null && index.open && index.allShardsStarted() && index.documents.equals(lost.documents);
+        });
+    }
+
+    private boolean mayWrite() {
+        return plot.end != State.Cancelled && plot != Plot.RehearsalBesideTheOriginal;
+    }
+
+    private long writers() {
+        return data.repositories.values().stream()
+                .filter(registered -> !registered.settings().containsKey("readonly"))
+                .count();
+    }
+
+    private boolean hasEnded() {
+        return hasOpened
+                && status().map(RecoveryStatus::state).equals(Optional.of(plot.end))
+                && world.resource().condition("Ready", "True").isPresent()
+                && world.store().list(PersistentVolumeClaim.class).stream().noneMatch(AwaitedData::isMarked)
+                && namespace.repositories.stream()
+                        .allMatch(repository -> repository.ready().getReason().equals(mayWrite() ? "Verified" : "SecondWriter"));
+    }
+
+    private Optional<RecoveryStatus> status() {
+        return AwaitedData.recorded(world.resource().live());
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new AssertionError("%s: %s, killed at moment %d, %s"
+                    .formatted(otherwise, plot, killAt, status()));
+        }
+    }
+}
