@@ -1,14 +1,12 @@
 package dev.shardwright.simulation.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.backups.RecoveryStory.Plot;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,13 +23,11 @@ class RecoverySimulationTest {
     @ParameterizedTest
     @EnumSource
     void operatorIsKilledAtEachWrite(Plot plot) {
-        List<String> moments = new RecoveryStory(plot, 0).simulate().moments;
+        int moments = new RecoveryStory(plot, 0).simulate().moments.size();
         List<Plot> plots = Stories.ALL ? List.of(plot) : List.of(Plot.values());
-        assertThat(IntStream.range(0, moments.size()).filter(moment -> plots.get(moment % plots.size()) == plot))
-                .isNotEmpty()
-                .allSatisfy(moment -> assertThatCode(new RecoveryStory(plot, moment + 1)::simulate)
-                        .as(moments.get(moment))
-                        .doesNotThrowAnyException());
+        for (int killAt = 1 + plots.indexOf(plot); killAt <= moments; killAt += plots.size()) {
+            assertThat(new RecoveryStory(plot, killAt).simulate().moments).hasSizeGreaterThanOrEqualTo(killAt);
+        }
     }
 
     @ParameterizedTest

@@ -220,8 +220,8 @@ final class RecoveryStory {
 
     private void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new AssertionError("%s: %s, killed at moment %d, %s"
-                    .formatted(otherwise, plot, killAt, status()));
+            throw new AssertionError("%s: %s, killed at moment %d (%s), %s"
+                    .formatted(otherwise, plot, killAt, killAt > 0 && killAt <= moments.size() ? moments.get(killAt - 1) : "none", status()));
         }
     }
 }
