@@ -42,11 +42,11 @@ public record RecoveryRule(
     private static final int ATTEMPTS = 3;
 
     private static final String SUCCEEDED = "Succeeded";
-    private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom";
+    private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom: lifecycle policies then run on the restored indices";
 
     /** A clause that advises a field of a Restore, up to the end of its sentence. spec.restoreFrom cannot set those. */
     private static final Pattern ADVICE_FOR_RESTORES = Pattern.compile(
-            "[.:,;] [^.:,;]+((: )?spec[.](?!update|nodePools|restoreFrom)|new Restore).*?(?=[.;] |$)");
+            "[.:,;] [^.:,;]+((: )?spec[.](?!version|update|nodePools|restoreFrom)|new Restore).*?(?=[.;] |$)");
 
     /** No phase is stored: each follows from the resources, so a new process continues in the same one. */
     private enum Phase {
@@ -101,9 +101,19 @@ public record RecoveryRule(
     /** The Restores to delete. A running one must not change a cluster that serves clients, and failed ones would stay Stalled. */
     public List<Restore> obsolete() {
         return restores.stream()
-                .filter(restore -> phase() == Phase.OPENING && !restore.isMarkedForDeletion())
+                .filter(restore -> !restore.isMarkedForDeletion() && (phase() == Phase.OPENING || isOutdated(restore)))
                 .filter(restore -> succeeded().isPresent() ? !hasSucceeded(restore) : !restore.hasFinished())
                 .toList();
+    }
+
+    /** Whether spec.restoreFrom was edited since, and now asks for other data. */
+    private boolean isOutdated(Restore restore) {
+        return repository()
+                .flatMap(repository -> currentChoice(repository)
+                        .filter(choice -> !name(restore).contains(choice.request()))
+                        .filter(choice -> choice.snapshot() == null || !restore.getSpec()
+                                .equals(restore(name(restore), choice, from(), repository.getSpec().readOnly()).getSpec())))
+                .isPresent();
     }
 
     private Step restored(Restore restore) {
@@ -136,10 +146,14 @@ public record RecoveryRule(
     }
 
     /** Only a successful read since the last attempt counts: a repository that cannot be read is never empty. */
-    private Step choose(SnapshotRepository repository) {
+    private Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
         return RecoveryChoice.in(repository)
-                .filter(choice -> RecoveryState.request(uuid.orElseThrow(), from()).equals(choice.request())
-                        && Objects.requireNonNullElse(choice.failedAttempts(), failedAttempts()) == failedAttempts())
+                .filter(choice -> uuid.isPresent() && RecoveryState.request(uuid.get(), from()).equals(choice.request())
+                        && Objects.requireNonNullElse(choice.failedAttempts(), failedAttempts()) == failedAttempts());
+    }
+
+    private Step choose(SnapshotRepository repository) {
+        return currentChoice(repository)
                 .map(choice -> choice.snapshot() == null
                         ? withoutSnapshot(choice, repository)
                         : unregistered().map(this::unread).orElseGet(() -> attempt(choice, repository)))
@@ -202,10 +216,13 @@ public record RecoveryRule(
 
     private static boolean mayPassNextTime(Restore failed, RecoveryChoice choice, SnapshotRepository repository) {
         boolean isReplaced = !choice.snapshot().equals(failed.getSpec().snapshot());
-        return repository.getStatus().doubt() == null
+        // Elasticsearch can create one of its logs just after the check. The next check leaves it out.
+ boolean hasPassedCheck = failed.getStatus().startedAt() != null;
+ return repository.getStatus().doubt() == null
                 && Conditions.find(failed, SUCCEEDED)
                         .filter(result -> SnapshotReason.RestoreFailed.isOf(result)
-                                || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
+                                || (hasPassedCheck && (SnapshotReason.IndexConflict.isOf(result) || SnapshotReason.IndexOriginUnknown.isOf(result)))
+ || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
                         .isPresent();
     }
 

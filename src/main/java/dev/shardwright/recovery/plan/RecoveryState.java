@@ -13,27 +13,28 @@ import java.util.Optional;
  * @param from spec.restoreFrom, if the cluster has formed with it and still has it
  * @param isOpen whether the data is not back yet
  * @param declared spec.restoreFrom, which the next recovery would follow
+ * @param lacksNodes whether a node is away during the recovery
  */
 public record RecoveryState(
         Optional<RestoreFrom> from,
         boolean isOpen,
         boolean isRestored,
         Optional<RestoreFrom> declared,
-        int failedAttempts) {
+        int failedAttempts, boolean lacksNodes) {
     public static final RecoveryState NONE = new RecoveryState(Optional.empty(), false, false);
 
     public RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
-        this(from, isOpen, isRestored, from, 0);
+        this(from, isOpen, isRestored, from, 0, false);
     }
 
     /** @param status absent if the cluster has formed without spec.restoreFrom */
-    public static RecoveryState of(Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen) {
+    public static RecoveryState of(Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
         return new RecoveryState(
                 status.flatMap(any -> declared),
                 isOpen,
                 !isOpen && status.map(RecoveryStatus::state).equals(Optional.of(RecoveryStatus.State.Restored)),
                 declared,
-                status.map(RecoveryStatus::failedAttempts).orElse(0));
+                status.map(RecoveryStatus::failedAttempts).orElse(0), isOpen && lacksNodes);
     }
 
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */

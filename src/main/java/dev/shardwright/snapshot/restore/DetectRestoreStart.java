@@ -34,8 +34,8 @@ record DetectRestoreStart(
         keys = Set.copyOf(keys);
     }
 
-    /** @param liftsBlocks whether the Restore lifts a metadata block later. Otherwise it waits until a user does */
-    RestoreStart detect(TargetCluster cluster, boolean liftsBlocks) {
+    /** @param isRecovery a recovery lifts a metadata block later. Other Restores wait until a user does */
+    RestoreStart detect(TargetCluster cluster, boolean isRecovery) {
         List<IndexDetails> there = new RestoredIndices(cluster).read(targets);
         List<String> open = there.stream()
                 .filter(IndexDetails::open)
@@ -44,13 +44,15 @@ record DetectRestoreStart(
         if (open.isEmpty()) {
             return evaluate(there, Set.of());
         }
-        List<String> reporting = there.stream().filter(i -> i.open() && !(liftsBlocks && hidesRecoveries(i))).map(IndexDetails::name).toList();
+        List<String> reporting = there.stream().filter(i -> i.open() && !(isRecovery && hidesRecoveries(i))).map(IndexDetails::name).toList();
         Set<String> restored = restored(
                 cluster.require(api -> api.shardStates(open)),
                 reporting.isEmpty() ? List.of() : TargetCluster.accepted(RestoreProgress.recoveries(cluster, reporting)));
         if (open.size() == targets.size()) {
             // The shards of a mounted index show the snapshot from which it was mounted, and not this one. A block can hide it.
-            there.stream().filter(i -> Mount.of(i).isPresent() || hidesRecoveries(i)).forEach(i -> restored.add(i.name()));
+            // Without clients, one index speaks for those whose node has left.
+ boolean areAllOurs = isRecovery && !restored.isEmpty();
+ there.stream().filter(i -> areAllOurs || Mount.of(i).isPresent() || hidesRecoveries(i)).forEach(i -> restored.add(i.name()));
         }
         return evaluate(there, restored);
     }

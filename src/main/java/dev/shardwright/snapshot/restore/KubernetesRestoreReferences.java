@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.cluster.ClusterDirectory;
+import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -181,10 +183,19 @@ final class KubernetesRestoreReferences implements RestoreReferences, WorkflowRe
 
     @Override
     public boolean isAwaited(Restore restore) {
+        return recovery(restore).isOpen() && recovery(restore).from().isPresent();
+    }
+
+    @Override
+    public boolean lacksNodes(Restore restore) {
+        return recovery(restore).lacksNodes();
+    }
+
+    private RecoveryState recovery(Restore restore) {
         return repository(restore)
                 .flatMap(repository -> link.entry(restore, repository.getSpec()))
-                .filter(entry -> entry.recovery().isOpen() && entry.recovery().from().isPresent())
                 .filter(entry -> restore.hasOwnerReferenceFor(entry.uid()))
-                .isPresent();
+                .map(ClusterDirectory.Entry::recovery)
+                .orElse(RecoveryState.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.recovery.RecoveryPause;
 import java.util.stream.Stream;
 import dev.shardwright.recovery.BlockingSettingsRule;
 import java.util.stream.Collectors;
@@ -24,6 +25,9 @@ record RecoveredIndices(RestoreRun at) {
     RestoreRecord adjust(RestoreRecord recorded) {
         RestoredIndices requests = new RestoredIndices(at.cluster());
         RestoreRecord record = recorded;
+        if (!RestoreProgress.shardsOf(at.cluster(), record).isDone() && at.references().isAwaited(at.restore())) {
+            RecoveryPause.begin(at.cluster()); // A restart of all nodes ends transient settings.
+        }
         while (true) {
             List<String> system = record.coverage().system();
             List<IndexDetails> all = requests.read(Stream.concat(record.targetNames().stream(), system.stream()).toList()).stream()
@@ -66,6 +70,9 @@ record RecoveredIndices(RestoreRun at) {
         Set<String> unexplained = new TreeSet<>(shards.refused());
         if (unexplained.isEmpty()) {
             return record;
+        }
+        if (at.awaitNodes()) {
+            throw new FailedException(SnapshotReason.RestoreFailed, "a node was away when these indices needed one: " + ShortList.of(unexplained, 3));
         }
         BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
         RecoveryChanges changes = record.coverage().recovery();

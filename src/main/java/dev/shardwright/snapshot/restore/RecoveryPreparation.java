@@ -50,7 +50,8 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             return at.check(Set.of()); // The Restore ends with that, and the indices stay.
         }
         List<Mark<RestoreMark>> attempts = attempts(marks);
-        new LostSettings(cluster()).removeBlocking();
+        at.awaitNodes();
+ new LostSettings(cluster()).removeBlocking();
         attempts.forEach(mark -> removeLeftovers(mark, snapshot.get()));
         RecoveryPause.begin(cluster());
         RestoreRun.Checked first = check(SnapshotNotes.NONE);
@@ -104,16 +105,27 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(failed)));
         List<IndexDetails> left = LeftoverRule.of(
                 failed, cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)), cluster().ask(DataApi::dataStreams));
-        if (!left.isEmpty()) {
+        RestoredState features = new RestoredState(cluster(), at.restore(), failed);
+        if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
             List<String> replaced = Features.systemIndices(at.spec(), next);
             if (!replaced.containsAll(failed.coverage().system())) {
                 cluster().require(DataApi::resetFeatures);
+ requireNoUsers(failed.coverage().system().stream().filter(index -> !replaced.contains(index)).toList());
             }
             cluster().require(DataApi::deleteLegacyTemplates);
             new RestoredIndices(cluster()).delete(left);
         }
         failed.tuning().ifPresent(tuning -> tuning.undo(cluster()));
         new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
+    }
+
+    /** Some versions do not let the operator reset the feature security. */
+    private void requireNoUsers(List<String> unwanted) {
+        if (!at.spec().featureStates().contains("security")
+                && new RestoredIndices(cluster()).read(unwanted).stream().anyMatch(index -> index.name().startsWith(".security"))) {
+            throw new FailedException(SnapshotReason.IndexConflict, "the users that a failed attempt has restored could not be removed."
+                    + " Delete this ElasticCluster and its volume claims, and apply it again");
+        }
     }
 
     /**
@@ -171,7 +183,8 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             }
             at.waitFor(new Obstacle(SnapshotReason.MountedSnapshotMissing, problems.getFirst()
                     + ". To do without these indices, remove spec.restoreFrom, and restore the others by hand"));
-            requireAwaited();
+ requireAwaited();
+ RecoveryPause.begin(cluster()); // The nodes can be restarted meanwhile.
         }
     }
 

@@ -34,6 +34,9 @@ interface RestoreReferences {
     /** Whether the ElasticCluster that owns the Restore still serves no client. */
     boolean isAwaited(Restore restore);
 
+    /** Whether a node of that cluster is away. */
+    boolean lacksNodes(Restore restore);
+
     /** The cluster of spec.compareWith. */
     LinkState comparedWith(Restore restore);
 

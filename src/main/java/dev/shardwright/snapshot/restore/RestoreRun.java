@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import java.time.Duration;
@@ -83,6 +84,15 @@ record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences ref
             checked = check(Set.of());
         }
         return checked;
+    }
+
+    /** A recovery judges settings and disks by all nodes. Returns whether one was away. */
+    boolean awaitNodes() {
+        boolean wasAway = references.lacksNodes(restore());
+        while (references.lacksNodes(restore())) {
+            waitFor(new Obstacle(SnapshotReason.ShardsMissing, "a node is away: the recovery continues when all have joined"));
+        }
+        return wasAway;
     }
 
     void waitFor(Obstacle why) {

@@ -203,7 +203,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreProgress progress = RestoreProgress.of(at(record).cluster(), record);
         Optional<String> damage = progress.damage();
         if (damage.isPresent() && !isDamageRecorded) {
-            evidence(record).unreadable(progress.unfinished(), damage.get());
+            // No test copy can read a system index, and so end the doubt about one that has only waited.
+            Set<String> suspects = new TreeSet<>(progress.unfinished());
+            record.coverage().system().stream().filter(progress.copying()::contains).forEach(suspects::remove);
+            evidence(record).unreadable(suspects, damage.get());
             isDamageRecorded = true;
         }
         nodeMissingSince = progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();

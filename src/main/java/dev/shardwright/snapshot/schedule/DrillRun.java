@@ -175,7 +175,7 @@ record DrillRun(Restore restore, Instant due) {
     static Restore create(ScheduleView view, Run run, Instant due) {
         Restore restore = create(view.schedule(), run.name(), due);
         Drill drill = view.schedule().getSpec().drill();
-        if (drill.throwAwayCluster() != null
+        if (drill.throwAwayCluster() != null && view.schedule().getSpec().template().spec().includeGlobalState()
                 && (drill.indices().isEmpty() || Set.copyOf(drill.indices()).equals(Set.copyOf(RestoreSpec.EVERYTHING)))) {
             restore.getMetadata().getAnnotations().put(Restore.OF_RECOVERY_POINT, String.valueOf(view.isRecoveryPoint(run)));
         }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.ConditionType;
 import java.util.Comparator;
 import io.fabric8.kubernetes.api.model.Condition;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -84,7 +85,11 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
 
     /** Since when the cluster exists and copies nothing; empty while it does, and when it has a result. */
     Optional<Instant> idleSince() {
-        if (attempts().anyMatch(Restore::runs) || success().isPresent() || lastFailure().isPresent()) {
+        Optional<Restore> running = attempts().filter(Restore::runs).findFirst();
+        if (running.isPresent()) {
+            return Conditions.find(running.get(), ConditionType.Stalled.name()).flatMap(stalled -> Timestamps.parse(stalled.getLastTransitionTime()));
+        }
+        if (success().isPresent() || lastFailure().isPresent()) {
             return Optional.empty();
         }
         return attempts()

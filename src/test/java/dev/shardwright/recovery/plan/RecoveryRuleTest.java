@@ -261,4 +261,24 @@ class RecoveryRuleTest {
             assertThat(decision.offer()).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"'snapshot: old', old, 1", "'includeSecurity: false', new, 1", "'ifNone: Wait', new, 0", "'', newer, 0"})
+    void editEndsARunningAttemptOnlyIfItAsksForOtherData(String field, String snapshot, int deleted) {
+        restores.add(Serialization.clone(next(repository(false, "ClusterRestoring", FOUND)).create().orElseThrow()));
+        cluster = cluster(field);
+        SnapshotRepository read = repository(false, "ClusterRestoring", FOUND.replace("new", snapshot));
+
+        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(read), restores).obsolete()).hasSize(deleted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IndexConflict, x, true", "IndexOriginUnknown, x, true", "IndexConflict, , false", "NoMatchingNode, x, false"})
+    void conflictIsTriedAgainOnlyIfItCameAfterTheCheck(String reason, String startedAt, boolean isRepeated) {
+        SnapshotRepository read = repository(false, "ClusterRestoring", FOUND);
+        end(next(read), "False", reason);
+        restores.getFirst().setStatus(restores.getFirst().getStatus().toBuilder().startedAt(startedAt).build());
+
+        assertThat(next(read).create().isPresent()).isEqualTo(isRepeated);
+    }
 }

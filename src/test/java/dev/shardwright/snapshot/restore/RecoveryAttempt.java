@@ -86,6 +86,11 @@ public final class RecoveryAttempt extends SimulatedResource<Restore, RestoreSta
     }
 
     @Override
+    public boolean lacksNodes(Restore restore) {
+        return repository.recovery(repository.resource).lacksNodes();
+    }
+
+    @Override
     public boolean isAwaited(Restore restore) {
         return repository.recovery(repository.resource).awaited(repository.resource).isPresent();
     }

@@ -289,4 +289,26 @@ class RecoveryAttemptTest {
         endsWith("IndexConflict");
         assertThat(world.cluster.changes).noneMatch(change -> change.startsWith("deletes"));
     }
+
+    @Test
+    void filterStaysIfItsNodeIsOnlyAway() {
+        stored("a").settings.put("index.routing.allocation.require.zone", "b");
+        world.operator.before("putMark", () -> world.lacksNodes = true);
+        world.cluster.clock.after(60_000, () -> world.lacksNodes = false);
+
+        assertThat(endsWith("RestoreFailed")).contains("away");
+        assertThat(world.status().overridden()).isEmpty();
+    }
+
+    @Test
+    void pauseIsRenewedAfterARestartOfAllNodes() {
+        world.stopAfter(2);
+        assertThat(world.restoreUnchecked()).isFalse();
+        Map<String, JsonNode> paused = Map.copyOf(world.cluster.transientSettings);
+        world.cluster.transientSettings.clear();
+        world.stopAfter(2);
+        assertThat(world.restoreUnchecked()).isFalse();
+
+        assertThat(world.cluster.transientSettings).isNotEmpty().isEqualTo(paused);
+    }
 }

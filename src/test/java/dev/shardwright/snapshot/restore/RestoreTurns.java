@@ -81,6 +81,11 @@ public record RestoreTurns(BackupNamespace namespace) implements RestoreReferenc
     }
 
     @Override
+    public boolean lacksNodes(Restore restore) {
+        return false;
+    }
+
+    @Override
     public boolean isAwaited(Restore restore) {
         return false;
     }

@@ -59,6 +59,7 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     LinkState clusterLookup = FOUND;
     boolean isClusterGone;
     boolean isAwaited = true;
+    boolean lacksNodes;
     Optional<String> configuredRate = Optional.empty();
     List<PodTemplateSpec> pods = List.of();
 
@@ -278,6 +279,11 @@ class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> implements 
     @Override
     public Optional<String> configuredRate(Restore restore, SnapshotLocation place) {
         return configuredRate;
+    }
+
+    @Override
+    public boolean lacksNodes(Restore restore) {
+        return lacksNodes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import org.junit.jupiter.params.provider.CsvSource;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
@@ -226,5 +227,16 @@ class RecoveryDrillRuleTest {
         begin(TAKES_THE_RUN);
         assertThat(cluster.getSpec().restoreFrom()).isNull();
         assertThat(drill.getStatus()).isNull();
+    }
+
+    @Test
+    void stalledAttemptDoesNotHoldLaterDrillsForGood() {
+        begin(TAKES_THE_RUN);
+        Restore attempt = attempt("Unknown", "Unreachable");
+        Condition stalled = new Condition(CREATED, "no answer", 1L, "Unreachable", "True", "Stalled");
+        attempt.setStatus(attempt.getStatus().toBuilder().conditions(List.of(stalled)).build());
+        work("2026-11-22T06:10:00Z");
+
+        assertCleanedUp();
     }
 }
