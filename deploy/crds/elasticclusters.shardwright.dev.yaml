@@ -1026,9 +1026,11 @@ spec:
                         - Wait
                       type: string
                     includeSecurity:
-                      description: "true: the users, roles and API keys in the snapshot\
-                        \ are restored (the features security and fleet). Default:\
-                        \ false for a read-only repository, otherwise true."
+                      description: "true: all features in the snapshot are restored,\
+                        \ with users, API keys and watches. false: not security and\
+                        \ fleet; from a read-only repository, only those that are\
+                        \ known to have no readable credentials. Default: false for\
+                        \ a read-only repository, otherwise true."
                       type: boolean
                     repositoryRef:
                       description: A SnapshotRepository of this cluster. No node starts

@@ -434,6 +434,13 @@ spec:
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer
+                overridden:
+                  description: "For spec.restoreFrom: the settings of the lost cluster\
+                    \ that would have kept its data from coming back. At most 1,000\
+                    \ are listed."
+                  items:
+                    type: string
+                  type: array
                 percent:
                   description: "Progress in percent: by bytes if they are known, else\
                     \ by shards."

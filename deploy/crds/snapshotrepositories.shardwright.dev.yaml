@@ -651,6 +651,10 @@ spec:
                     message:
                       description: "Why none fits, or what to know about the choice."
                       type: string
+                    observedGeneration:
+                      description: The generation of the repository that was read.
+                        Absent if a later read has failed.
+                      type: integer
                     partial:
                       description: Whether it lacks shards. Such a snapshot is restored
                         only by its name.

@@ -48,6 +48,18 @@ spec:
           type: string
           jsonPath: ".status.conditions[?(@.type=='Protected')].status"
           priority: 1
+        - name: Recovery proven
+          type: date
+          jsonPath: .status.lastProvenRecovery.at
+          priority: 1
+        - name: Recovery took
+          type: string
+          jsonPath: .status.lastProvenRecovery.duration
+          priority: 1
+        - name: Left out
+          type: string
+          jsonPath: .status.lastProvenRecovery.leftOutFeatures
+          priority: 1
       name: v1alpha1
       schema:
         openAPIV3Schema:
@@ -75,7 +87,8 @@ spec:
                   properties:
                     indices:
                       description: "Indices and data streams to restore. Default:\
-                        \ as for a Restore."
+                        \ as for a Restore, but a throwAwayCluster then runs a whole\
+                        \ recovery."
                       items:
                         type: string
                         maxLength: 255
@@ -557,6 +570,36 @@ spec:
                     name:
                       description: Name of the Snapshot or Restore.
                       type: string
+                  type: object
+                lastProvenRecovery:
+                  description: "The newest drill that recovered a temporary cluster\
+                    \ from the snapshot that spec.restoreFrom would take, and found\
+                    \ all documents."
+                  properties:
+                    at:
+                      description: When the temporary cluster began to serve clients
+                        (RFC 3339).
+                      type: string
+                    duration:
+                      description: "The time from the creation of that cluster until\
+                        \ then, for example 91s."
+                      type: string
+                    leftOutFeatures:
+                      description: The features of the snapshot that the drill did
+                        not restore.
+                      items:
+                        type: string
+                      type: array
+                    message:
+                      description: "The result, with the indices and settings that\
+                        \ were left out."
+                      type: string
+                    name:
+                      description: Name of the Restore of the drill.
+                      type: string
+                    seconds:
+                      description: The same time in seconds.
+                      type: integer
                   type: object
                 lastScheduled:
                   description: Scheduled time of the last run that has started or

@@ -159,10 +159,9 @@ final class RecoverySection implements Section {
                 .require()
                 .getSpec()
                 .getClusterIP();
-        Request<Integer> count = Request.get(
-                "/data-0/_count?ignore_unavailable=true",
-                JsonNode.class,
-                answer -> answer.path("count").asInt(-1));
+        Request<Integer> count =
+                Request.get("/data-0/_count?ignore_unavailable=true", JsonNode.class, answer -> answer.path("count")
+                        .asInt(-1));
         ClusterClient service = LiveCluster.client(cluster, address);
         try {
             int found = FastWaiting.when("an answer", () -> service.ask(count).asOptional());

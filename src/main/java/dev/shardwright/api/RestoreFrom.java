@@ -82,7 +82,9 @@ public record RestoreFrom(
     /** @param isCopy whether the repository is read-only */
     public boolean restoresFeature(String feature, boolean isCopy) {
         return Objects.requireNonNullElse(includeSecurity, !isCopy)
-                || (isCopy ? WITHOUT_CREDENTIALS.contains(feature) : !Set.of("security", "fleet").contains(feature));
+                || (isCopy
+                        ? WITHOUT_CREDENTIALS.contains(feature)
+                        : !Set.of("security", "fleet").contains(feature));
     }
 
     public boolean names(HasMetadata repository) {

@@ -61,10 +61,15 @@ public record ClusterBackups(
         Step step = act(
                 result,
                 new RecoveryRule(
-                        cluster, uuid.filter(any -> result.hasSettledNodes()), repositories, recoveries.apply(cluster)));
+                        cluster,
+                        uuid.filter(any -> result.hasSettledNodes()),
+                        repositories,
+                        recoveries.apply(cluster)));
         Optional<Problem> problem = Optional.of(step)
                 .filter(Step::isBlocked)
-                .map(any -> new Problem(ConditionReason.RecoveryBlocked, "spec.restoreFrom: " + step.status().message()));
+                .map(any -> new Problem(
+                        ConditionReason.RecoveryBlocked,
+                        "spec.restoreFrom: " + step.status().message()));
         return new StatusAdditions(
                 Optional.of(step.status()), Optional.empty(), problem, Optional.empty(), Optional.empty());
     }
@@ -97,7 +102,8 @@ public record ClusterBackups(
         String message = "the Services open when lifecycles run again";
         return Optional.of(result)
                 .filter(ReconcileResult::answers)
-                .flatMap(any -> pauses.read(id, cluster.getMetadata().getGeneration(), RETRY, last -> last.filter(Optional::isEmpty)
+                .flatMap(any -> pauses.read(id, cluster.getMetadata().getGeneration(), RETRY, last -> last.filter(
+                                Optional::isEmpty)
                         .orElseGet(() -> pauseEnd.end(CacheIndex.key(id), ClusterWatches.target(cluster, result)))))
                 .map(failure -> failure.map(why -> rule.waiting(message + ": " + why, result.hasSettledNodes())))
                 .orElseGet(() -> Optional.of(rule.waiting(message, false)));

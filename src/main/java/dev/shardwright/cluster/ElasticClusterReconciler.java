@@ -64,7 +64,11 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     /** @param directory gets the data about each cluster, for other controllers */
     public ElasticClusterReconciler(
-            KubernetesClient client, InstantSource clock, ClusterDirectory directory, OperatorSettings settings, ClusterBackups.PauseEnd pauseEnd) {
+            KubernetesClient client,
+            InstantSource clock,
+            ClusterDirectory directory,
+            OperatorSettings settings,
+            ClusterBackups.PauseEnd pauseEnd) {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
@@ -77,7 +81,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     @Override
     public List<EventSource<?, ElasticCluster>> prepareEventSources(EventSourceContext<ElasticCluster> context) {
-        ClusterWiring wired = new ClusterWiring(context, client, clock, settings, monitor, directory, pauseEnd, signal::changed);
+        ClusterWiring wired =
+                new ClusterWiring(context, client, clock, settings, monitor, directory, pauseEnd, signal::changed);
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());

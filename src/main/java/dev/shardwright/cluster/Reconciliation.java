@@ -89,7 +89,8 @@ public final class Reconciliation {
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
         boolean opens = result.awaitsData()
-                && result.additions().recovery().stream().anyMatch(next -> !next.state().isOpen());
+                && result.additions().recovery().stream()
+                        .anyMatch(next -> !next.state().isOpen());
         // Ready must not wait for the next steady poll.
         PollMode mode = opens || disks.filter(Duration::isZero).isPresent() ? PollMode.CHANGING : result.pollMode();
         Optional<Duration> background = steps.background().follow(asked, result, mode);

@@ -85,8 +85,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             run.repeatAfter(DRIFT);
             return;
         }
-        Optional<RestoreRule.Wait> restore =
-                plan.changes().isEmpty() ? Optional.empty() : restore();
+        Optional<RestoreRule.Wait> restore = plan.changes().isEmpty() ? Optional.empty() : restore();
         if (restore.map(RestoreRule.Wait::onlyIndices).orElse(true)) {
             UnaryOperator<ContentPlan> allowed = all -> restore.isPresent() ? all.withoutIndices() : all;
             if (!allowed.apply(plan).changes().isEmpty()) {

@@ -53,7 +53,8 @@ final class RecordStore {
                     && origin.kubernetes().equals(record.origin().kubernetes());
             stored = Optional.of(isOfThisKubernetes ? record.from(origin) : record);
         } else {
-            own = new ContentRecord(owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of(), List.of());
+            own = new ContentRecord(
+                    owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of(), List.of());
             stored = found.map(ContentRecord::release);
         }
         List<ContentRecord> others = all.stream()
@@ -61,9 +62,11 @@ final class RecordStore {
                 .filter(record -> !record.released() && mayExist(record, content))
                 .toList();
         List<ContentRecord> predecessors = all.stream()
-                .filter(record -> record.isOfOtherCluster(uuid) && record.owner().endsWith("/" + resource.getName()))
+                .filter(record ->
+                        record.isOfOtherCluster(uuid) && record.owner().endsWith("/" + resource.getName()))
                 .toList();
-        isRecovered = hasMarkOfRecovery(content, marks) || all.stream().anyMatch(record -> record.isOfOtherCluster(uuid));
+        isRecovered =
+                hasMarkOfRecovery(content, marks) || all.stream().anyMatch(record -> record.isOfOtherCluster(uuid));
         isFirstAfterRecovery = isRecovered && !hasRecord && !uuid.equals(uuidInStatus(content));
         if (isFirstAfterRecovery) {
             own = new RestoredRecordRule(content, own, predecessors).continued(existingIndices(content), others);
@@ -88,11 +91,13 @@ final class RecordStore {
     private static boolean hasMarkOfRecovery(ClusterContent content, Map<String, String> marks) {
         ClusterRef own = content.getSpec().clusterRef();
         return own != null
-                && marks.keySet().stream().anyMatch(name -> name.startsWith("restore-" + Restore.recoveryPrefix(own.name())));
+                && marks.keySet().stream()
+                        .anyMatch(name -> name.startsWith("restore-" + Restore.recoveryPrefix(own.name())));
     }
 
     private Set<String> existingIndices(ClusterContent content) {
-        List<String> names = List.copyOf(Declared.of(content.getSpec()).in(Section.Indices).keySet());
+        List<String> names =
+                List.copyOf(Declared.of(content.getSpec()).in(Section.Indices).keySet());
         return names.isEmpty()
                 ? Set.of()
                 : cluster.require(api -> api.contentApi().indices(names)).keySet();
@@ -104,9 +109,7 @@ final class RecordStore {
         boolean isConfirmed = known.isPresent()
                 && known.equals(references.clusterUuid(content))
                 && all.stream().anyMatch(record -> known.get().equals(record.clusterUuid()));
-        return isConfirmed
-                ? known
-                : cluster.ask(DataApi::identity).clusterUuid();
+        return isConfirmed ? known : cluster.ask(DataApi::identity).clusterUuid();
     }
 
     private static Optional<String> uuidInStatus(ClusterContent content) {

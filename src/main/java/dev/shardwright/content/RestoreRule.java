@@ -29,7 +29,8 @@ final class RestoreRule {
      * @param isRecovered whether the cluster has got its data from a recovery
      * @param restores and migrations: those in the namespace of the resource
      */
-    static Optional<Wait> waitFor(HasCluster cluster, boolean isRecovered, List<Restore> restores, List<Migration> migrations) {
+    static Optional<Wait> waitFor(
+            HasCluster cluster, boolean isRecovered, List<Restore> restores, List<Migration> migrations) {
         return Stream.concat(
                         restores.stream()
                                 .filter(restore -> !restore.hasFinished()

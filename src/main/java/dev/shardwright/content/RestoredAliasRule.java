@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * did not come back. No number of documents shows that a reindex is complete, so only a person moves such an alias.
  */
 record RestoredAliasRule(AliasHolders holders) {
-    private static final String MESSAGE = "its alias %1$s stays on %2$s: the cluster was restored from a snapshot, and %3$s"
-            + " may be empty or incomplete. Repeat the reindex, or skip it to accept %3$s as it is. Then move the alias"
-            + " with POST /_aliases, or remove it from spec.indices, wait for Ready, and add it again";
+    private static final String MESSAGE =
+            "its alias %1$s stays on %2$s: the cluster was restored from a snapshot, and %3$s"
+                    + " may be empty or incomplete. Repeat the reindex, or skip it to accept %3$s as it is. Then move the alias"
+                    + " with POST /_aliases, or remove it from spec.indices, wait for Ready, and add it again";
 
     /** The plan with problems in place of the changes that would take a guarded alias from restored documents. */
     ContentPlan guard(ContentPlan plan) {
@@ -32,7 +33,8 @@ record RestoredAliasRule(AliasHolders holders) {
         List<String> guarded = new ArrayList<>();
         for (AliasRequest request : requests) {
             // The writes of another alias stay, too, or searches would not find them.
-            boolean waits = problems(request).findAny().isPresent() || !Collections.disjoint(request.targets(), incomplete);
+            boolean waits =
+                    problems(request).findAny().isPresent() || !Collections.disjoint(request.targets(), incomplete);
             if (waits) {
                 changes.removeAll(request.changes());
             }
@@ -60,7 +62,9 @@ record RestoredAliasRule(AliasHolders holders) {
                 .filter(id -> holders.stored(id.name(), alias).isMissingNode()
                         || request.targets().contains(id))
                 .map(id -> new ObjectFinding(
-                        id, ContentReason.ReindexNeeded, MESSAGE.formatted(alias, ShortList.of(restored, 2), id.name())));
+                        id,
+                        ContentReason.ReindexNeeded,
+                        MESSAGE.formatted(alias, ShortList.of(restored, 2), id.name())));
     }
 
     /** Whether an index would lose the alias, a part of it to a filter, or its writes without another write index. */

@@ -1,13 +1,13 @@
 package dev.shardwright.recovery;
 
 import dev.shardwright.elasticsearch.cluster.AllocationFilters;
-import java.util.function.BiPredicate;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
-import java.util.stream.Collectors;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /** The settings of a lost cluster that would keep its data from the nodes of the new one. It has no side effects. */
 public record BlockingSettingsRule(ClusterFeatures nodes) {
@@ -17,11 +17,15 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
 
     /** Those of the persistent settings that must be removed next: some prevent each other change. */
     Map<String, String> ofCluster(Map<String, String> persistent) {
-        Map<String, String> first = select(persistent, (key, value) ->
-                key.startsWith("archived.") || (key.startsWith("cluster.blocks.") && value.equals("true")));
+        Map<String, String> first = select(
+                persistent,
+                (key, value) ->
+                        key.startsWith("archived.") || (key.startsWith("cluster.blocks.") && value.equals("true")));
         Map<String, String> allocation = below(ClusterSettings.PREFIX, persistent);
         return first.isEmpty()
-                ? withPrefix(ClusterSettings.PREFIX, select(allocation, (key, value) -> keepsNodeEmpty(key, value, allocation)))
+                ? withPrefix(
+                        ClusterSettings.PREFIX,
+                        select(allocation, (key, value) -> keepsNodeEmpty(key, value, allocation)))
                 : first;
     }
 
@@ -32,9 +36,13 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
             case "node_initial_primaries_recoveries" -> value.equals("0");
             case ClusterSettings.DRAIN_KEY -> true;
             case "awareness.attributes" ->
-                AllocationFilters.values(value).anyMatch(attribute -> leavesOutNode(Map.of("require." + attribute, "*")));
-            default -> leavesOutNode(
-                    key.startsWith("include.") ? select(all, (other, any) -> other.startsWith("include.")) : Map.of(key, value));
+                AllocationFilters.values(value)
+                        .anyMatch(attribute -> leavesOutNode(Map.of("require." + attribute, "*")));
+            default ->
+                leavesOutNode(
+                        key.startsWith("include.")
+                                ? select(all, (other, any) -> other.startsWith("include."))
+                                : Map.of(key, value));
         };
     }
 
@@ -46,10 +54,11 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
     public Map<String, String> ofRefused(IndexDetails index) {
         Map<String, String> allocation = below(OF_INDEX, index.settings());
         Map<String, String> filters = select(allocation, (key, value) -> key.matches("(require|include|exclude)[.].+"));
-        Map<String, String> found = select(allocation, (key, value) -> key.equals(ENABLE) && !value.equalsIgnoreCase("all"));
+        Map<String, String> found =
+                select(allocation, (key, value) -> key.equals(ENABLE) && !value.equalsIgnoreCase("all"));
         if (!nodes.canHold(filters)) {
             found.putAll(nodes.unmatched(filters));
- found.remove(AllocationFilters.TIERS, "data_frozen"); // Each restore sets it again.
+            found.remove(AllocationFilters.TIERS, "data_frozen"); // Each restore sets it again.
         }
         // Whether this limit is the cause depends on where the other shards are.
         return withPrefix(OF_INDEX, found.isEmpty() ? select(allocation, (key, value) -> key.equals(LIMIT)) : found);

@@ -1,30 +1,32 @@
 package dev.shardwright.recovery;
 
-import dev.shardwright.elasticsearch.cluster.RecoveryRate;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.shardwright.elasticsearch.data.DataApi;
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.kubernetes.ShortText;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.connection.TargetCluster;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The persistent settings that the global state of a lost cluster has brought. */
 public record LostSettings(TargetCluster cluster) {
     /** Removes those that keep data out, and renews the pause. Returns a line for each setting that is removed or overridden. */
     public List<String> override() {
         List<String> lines = removeBlocking();
-        // Only a change makes Elasticsearch archive the settings that it does not know. It then refuses each further one.
+        // Only a change makes Elasticsearch archive the settings that it does not know. It then refuses each further
+        // one.
         cluster.ask(api -> api.putTransientSettings(Map.of(RecoveryPause.CLOSING, Optional.empty())));
         lines.addAll(removeBlocking());
         RecoveryPause.begin(cluster); // Before 8.7, the global state includes whether ILM runs.
         persistent().forEach((key, value) -> RecoveryPause.value(key)
-.or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> key.equals(RecoveryRate.SETTING))).filter(paused -> !paused.equals(value))
+                .or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> key.equals(RecoveryRate.SETTING)))
+                .filter(paused -> !paused.equals(value))
                 .ifPresent(paused -> lines.add(line(key, value, "only during the recovery"))));
         return lines;
     }
@@ -52,8 +54,13 @@ public record LostSettings(TargetCluster cluster) {
 
     private Map<String, String> persistent() {
         Map<String, String> settings = new TreeMap<>();
-        cluster.require(DataApi::storedSettings).persistent().forEach((key, value) -> settings.put(
-                key, value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")) : value.asText()));
+        cluster.require(DataApi::storedSettings)
+                .persistent()
+                .forEach((key, value) -> settings.put(
+                        key,
+                        value.isArray()
+                                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                                : value.asText()));
         return settings;
     }
 }

@@ -1,17 +1,16 @@
 package dev.shardwright.recovery;
 
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
-import java.util.HashSet;
 import dev.shardwright.elasticsearch.answer.Outcome;
-import java.util.Set;
 import dev.shardwright.elasticsearch.data.DataApi;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import dev.shardwright.connection.TargetCluster;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Holds what would change the restored data, and lifts the limits that would keep it out, from the first attempt of a recovery
@@ -28,16 +27,32 @@ public final class RecoveryPause {
             Map.of("data_streams.lifecycle.poll_interval", "3650d"),
             Map.of(
                     // Transforms and jobs come back before their indices.
-                    "cluster.persistent_tasks.allocation.enable", "none",
-                    "cluster.routing.allocation.enable", "all",
-                    "cluster.routing.allocation.total_shards_per_node", "-1",
-                    "cluster.max_shards_per_node", "1000000",
-                    "cluster.max_shards_per_node.frozen", "1000000",
-                    CLOSING, "true"),
+                    "cluster.persistent_tasks.allocation.enable",
+                    "none",
+                    "cluster.routing.allocation.enable",
+                    "all",
+                    "cluster.routing.allocation.total_shards_per_node",
+                    "-1",
+                    "cluster.max_shards_per_node",
+                    "1000000",
+                    "cluster.max_shards_per_node.frozen",
+                    "1000000",
+                    CLOSING,
+                    "true"),
             // A headroom of the lost cluster would contradict the others, which a watermark turns off.
             Map.of(
-                    DISK + "low", "98%", DISK + "high", "98%", DISK + "flood_stage", "99%",
-                    DISK + "low.max_headroom", "20gb", DISK + "high.max_headroom", "20gb", DISK + "flood_stage.max_headroom", "10gb"),
+                    DISK + "low",
+                    "98%",
+                    DISK + "high",
+                    "98%",
+                    DISK + "flood_stage",
+                    "99%",
+                    DISK + "low.max_headroom",
+                    "20gb",
+                    DISK + "high.max_headroom",
+                    "20gb",
+                    DISK + "flood_stage.max_headroom",
+                    "10gb"),
             // Before 8.5, there are no headrooms.
             Map.of(DISK + "low", "98%", DISK + "high", "98%", DISK + "flood_stage", "99%"));
 
@@ -45,23 +60,25 @@ public final class RecoveryPause {
 
     /** A transient value of a user stays. A refused group is one that this server does not offer. */
     public static void begin(TargetCluster cluster) {
-        Set<String> set = new HashSet<>(cluster.require(DataApi::storedSettings).temporary().keySet());
+        Set<String> set = new HashSet<>(
+                cluster.require(DataApi::storedSettings).temporary().keySet());
         for (Map<String, String> group : GROUPS) {
             Map<String, Optional<String>> missing = new TreeMap<>();
             group.forEach((key, value) -> missing.put(key, Optional.of(value)));
             missing.keySet().removeAll(set);
-            if (!missing.isEmpty() && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Accepted<Done>) {
- set.addAll(missing.keySet());
+            if (!missing.isEmpty()
+                    && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Accepted<Done>) {
+                set.addAll(missing.keySet());
             }
         }
         cluster.require(api -> api.runLifecyclePolicies(false));
- cluster.require(api -> api.runWatches(false));
+        cluster.require(api -> api.runWatches(false));
     }
 
     /** A value that a user has set meanwhile stays. */
     public static void end(TargetCluster cluster) {
         cluster.require(api -> api.runLifecyclePolicies(true));
- cluster.require(api -> api.runWatches(true));
+        cluster.require(api -> api.runWatches(true));
         Map<String, Optional<String>> own = new TreeMap<>();
         cluster.require(DataApi::storedSettings).temporary().forEach((key, value) -> {
             if (value(key).equals(Optional.of(value.asText()))) {
@@ -75,6 +92,8 @@ public final class RecoveryPause {
 
     /** The value that a setting has during the pause; empty if it keeps its own. */
     static Optional<String> value(String key) {
-        return GROUPS.stream().flatMap(group -> Stream.ofNullable(group.get(key))).findFirst();
+        return GROUPS.stream()
+                .flatMap(group -> Stream.ofNullable(group.get(key)))
+                .findFirst();
     }
 }

@@ -55,7 +55,9 @@ public final class RepositoryReadiness {
     public static Optional<String> readBlocker(SnapshotRepository repository) {
         boolean wasRead = RecoveryChoice.in(repository).isPresent()
                 || (EarlierSnapshots.in(repository).isPresent()
-                        && ready(repository).filter(SnapshotReason.SecondWriter::isOf).isPresent());
+                        && ready(repository)
+                                .filter(SnapshotReason.SecondWriter::isOf)
+                                .isPresent());
         return wasRead ? Optional.empty() : blocker(repository);
     }
 

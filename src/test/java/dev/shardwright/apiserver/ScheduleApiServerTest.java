@@ -1,9 +1,9 @@
 package dev.shardwright.apiserver;
 
-import dev.shardwright.api.ConnectionReason;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec.VolumeRetention;
 import dev.shardwright.api.snapshot.Restore;

@@ -58,7 +58,8 @@ class ContentAfterRecoveryTest {
                 };
 
         assertThat(world.settle())
-                .containsExactly("settings {changed=2, removed=null}", "create g2", "put Role r", "delete Pipeline old");
+                .containsExactly(
+                        "settings {changed=2, removed=null}", "create g2", "put Role r", "delete Pipeline old");
         assertThat(world.state()).startsWith(HELD).contains("stays on g1", "Repeat the reindex", "accept g2");
         assertThat(world.status().clusterUUID()).isEqualTo(FakeElasticsearch.UUID);
         world.assertIdle();

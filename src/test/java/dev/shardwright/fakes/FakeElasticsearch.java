@@ -1,8 +1,8 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.elasticsearch.Wildcards;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.elasticsearch.Wildcards;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -464,13 +464,14 @@ public class FakeElasticsearch implements DataApi {
         if (before != null) {
             index.settings.put(FakeIndex.HISTORY, newId()); // a new index has none
         }
-        index.settings.keySet().removeIf(key -> restore.leftOut().stream().anyMatch(pattern -> Wildcards.match(pattern, key)));
+        index.settings.keySet().removeIf(key -> restore.leftOut().stream()
+                .anyMatch(pattern -> Wildcards.match(pattern, key)));
         index.settings.putAll(restore.settings());
         index.lacking = false;
         if (!restore.aliases()) {
             index.aliases.clear();
         }
-        
+
         // The shards of a mounted index are recovered from the snapshot that has their files.
         index.source = Optional.of(Mount.of(index.details())
                 .map(mount -> new ShardRecovery.Source(mount.repository(), mount.snapshot(), source.index()))
@@ -483,14 +484,19 @@ public class FakeElasticsearch implements DataApi {
     private void allocate(FakeIndex index) {
         Map<String, String> ofCluster = new TreeMap<>();
         Stream.of(persistentSettings, transientSettings)
-                .forEach(all -> all.forEach((key, value) -> ofCluster.put(key.replace("cluster.routing.allocation.", ""), value.asText())));
-        String enable = index.settings.getOrDefault("index.routing.allocation.enable", ofCluster.getOrDefault("enable", "all"));
+                .forEach(all -> all.forEach(
+                        (key, value) -> ofCluster.put(key.replace("cluster.routing.allocation.", ""), value.asText())));
+        String enable =
+                index.settings.getOrDefault("index.routing.allocation.enable", ofCluster.getOrDefault("enable", "all"));
         int limit = Integer.parseInt(index.settings.getOrDefault(
-                "index.routing.allocation.total_shards_per_node", ofCluster.getOrDefault("total_shards_per_node", "-1")));
-        long places = features.nodesFor(IndexOrigin.of(index.details(), Set.of()).allocation())
-                        .filter(node -> features.nodesFor(ofCluster).anyMatch(node::equals) && Set.of("all", "primaries").contains(enable))
-                        .count()
-                * (limit < 0 ? index.shards.size() : limit);
+                "index.routing.allocation.total_shards_per_node",
+                ofCluster.getOrDefault("total_shards_per_node", "-1")));
+        long places =
+                features.nodesFor(IndexOrigin.of(index.details(), Set.of()).allocation())
+                                .filter(node -> features.nodesFor(ofCluster).anyMatch(node::equals)
+                                        && Set.of("all", "primaries").contains(enable))
+                                .count()
+                        * (limit < 0 ? index.shards.size() : limit);
         for (int i = 0; i < index.shards.size(); i++) {
             index.shards.set(i, i < places ? FakeIndex.Shard.WAITING : FakeIndex.Shard.REFUSED);
         }
@@ -740,10 +746,12 @@ public class FakeElasticsearch implements DataApi {
         if (indices.containsKey(name) && indices.get(name).isBeingRestored()) {
             return refused(400, "illegal_argument_exception", "Cannot close indices that are being restored");
         }
-        return Outcome.then(hasWritableMetadata(name), done -> change("closes", name, index -> {
-            index.open = false;
-            return done;
-        }));
+        return Outcome.then(
+                hasWritableMetadata(name),
+                done -> change("closes", name, index -> {
+                    index.open = false;
+                    return done;
+                }));
     }
 
     @Override
@@ -784,7 +792,9 @@ public class FakeElasticsearch implements DataApi {
     }
 
     private Reply<Outcome<Done>> hasWritableMetadata(String name) {
-        return Outcome.then(unblocked(List.of(name), "index.blocks.metadata"), done -> unblocked(List.of(name), "index.blocks.read_only"));
+        return Outcome.then(
+                unblocked(List.of(name), "index.blocks.metadata"),
+                done -> unblocked(List.of(name), "index.blocks.read_only"));
     }
 
     @Override
@@ -865,14 +875,16 @@ public class FakeElasticsearch implements DataApi {
 
     @Override
     public Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
-        return putClusterSettings(Set.of(), () -> settings.forEach((key, value) ->
-                transientSettings.compute(key, (any, before) -> value.map(TextNode::new).orElse(null))));
+        return putClusterSettings(
+                Set.of(),
+                () -> settings.forEach((key, value) -> transientSettings.compute(
+                        key, (any, before) -> value.map(TextNode::new).orElse(null))));
     }
 
     @Override
     public Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys) {
-        return putClusterSettings(keys, () -> persistentSettings.keySet()
-                .removeIf(key -> keys.stream().anyMatch(pattern -> Wildcards.match(pattern, key))));
+        return putClusterSettings(keys, () -> persistentSettings.keySet().removeIf(key -> keys.stream()
+                .anyMatch(pattern -> Wildcards.match(pattern, key))));
     }
 
     /** A change archives the unknown settings that a restore has brought. The next one must reset them. */

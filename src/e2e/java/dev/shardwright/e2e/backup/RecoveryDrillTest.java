@@ -1,23 +1,23 @@
 package dev.shardwright.e2e.backup;
 
-import org.junit.jupiter.api.DisplayName;
+import static dev.shardwright.e2e.backup.MinioBackups.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.ElasticCluster;
-import java.util.List;
-import java.util.Optional;
 import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static dev.shardwright.e2e.backup.MinioBackups.SOON;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A drill of all indices in a temporary cluster. */
 @EndToEnd
@@ -39,15 +39,19 @@ class RecoveryDrillTest {
         backups.schedule("backups", "");
         backups.awaitProtected("True", "LastRunSucceeded");
         backups.schedule("backups", "suspend: true");
-        backups.await("the end of the runs", () -> backups.schedule().nextRun() == null
-                && resources.all(Snapshot.class).stream().allMatch(Snapshot::hasFinished));
+        backups.await(
+                "the end of the runs",
+                () -> backups.schedule().nextRun() == null
+                        && resources.all(Snapshot.class).stream().allMatch(Snapshot::hasFinished));
         List<String> files = files();
 
         Restore passed = drill();
 
         ProvenRecovery proof = backups.schedule().lastProvenRecovery();
         assertThat(proof).as("%s", passed.getStatus()).isNotNull();
-        assertThat(proof.name()).isEqualTo(passed.getMetadata().getName()).isEqualTo(backups.schedule().lastProof().name());
+        assertThat(proof.name())
+                .isEqualTo(passed.getMetadata().getName())
+                .isEqualTo(backups.schedule().lastProof().name());
         assertThat(proof.seconds()).isPositive();
         assertThat(proof.leftOutFeatures()).contains("security");
         assertThat(proof.message()).contains("as expected", MinioBackups.OLD);
@@ -57,7 +61,8 @@ class RecoveryDrillTest {
         Restore failed = drill();
 
         assertThat(backups.awaitProtected("False", "SnapshotsInDoubt")).contains("404");
-        assertThat(backups.schedule().lastFailedDrill().name()).isEqualTo(failed.getMetadata().getName());
+        assertThat(backups.schedule().lastFailedDrill().name())
+                .isEqualTo(failed.getMetadata().getName());
         assertThat(backups.schedule().lastProvenRecovery()).isEqualTo(proof);
     }
 
@@ -68,9 +73,11 @@ class RecoveryDrillTest {
         String name = running().orElseThrow().getMetadata().getName();
         schedule("0 0 29 2 *");
         resources.awaitByWatch(Restore.class, name, Restore::hasFinished, SOON.multipliedBy(2));
-        backups.await("the clean-up", () -> resources.all(ElasticCluster.class).size() == 1
-                && resources.all(SnapshotRepository.class).size() == 1
-                && resources.all(Restore.class).stream().allMatch(Restore::onlyRecordsDrill));
+        backups.await(
+                "the clean-up",
+                () -> resources.all(ElasticCluster.class).size() == 1
+                        && resources.all(SnapshotRepository.class).size() == 1
+                        && resources.all(Restore.class).stream().allMatch(Restore::onlyRecordsDrill));
         return resources.get(Restore.class, name);
     }
 

@@ -34,11 +34,14 @@ class SlowReplicaTest {
     void goodSnapshotIsVerified(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("slow-replica");
-        Resources resources = new Resources(namespace).apply("SnapshotRepository", "backups", """
+        Resources resources =
+                new Resources(namespace).apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 fs: {location: %s/slow}
                 """.formatted(SharedFolder.PATH));
-        Cluster cluster = namespace.apply(SharedFolder.in(namespace).mountedBy(manifest())).awaitGreen();
+        Cluster cluster = namespace
+                .apply(SharedFolder.in(namespace).mountedBy(manifest()))
+                .awaitGreen();
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         Elastic elastic = cluster.elastic();
         // Each shard chooses its copy by itself, so almost every count of ten shards reads a replica.
@@ -59,14 +62,20 @@ class SlowReplicaTest {
                 () -> documentsOn("single-node-0", elastic) == DOCUMENTS);
         resources.apply("Snapshot", "lagging", "{repositoryRef: {name: backups}, deletionPolicy: Retain}");
         resources.await(Snapshot.class, "lagging", "Succeeded", "True", "Completed", SOON);
-        assertThat(documentsOn("single-slow-0", elastic)).as("documents of the replicas").isZero();
+        assertThat(documentsOn("single-slow-0", elastic))
+                .as("documents of the replicas")
+                .isZero();
         String taken = resources.get(Snapshot.class, "lagging").getStatus().snapshot();
         elastic.send("DELETE", "/orders", null);
 
         assertVerified(resources, "counted", "snapshotRef: {name: lagging}");
         resources.delete(Snapshot.class, "lagging", SOON);
         assertVerified(resources, "carried", "repositoryRef: {name: backups}, snapshot: " + taken);
-        assertThat(resources.get(SnapshotRepository.class, "backups").getStatus().doubt()).isNull();
+        assertThat(resources
+                        .get(SnapshotRepository.class, "backups")
+                        .getStatus()
+                        .doubt())
+                .isNull();
     }
 
     private static ClusterManifest manifest() {
@@ -82,7 +91,9 @@ class SlowReplicaTest {
 
     private static int documentsOn(String node, Elastic elastic) {
         elastic.send("POST", "/orders/_refresh", null);
-        return elastic.get("/orders/_count?preference=_only_nodes:" + node).required("count").asInt();
+        return elastic.get("/orders/_count?preference=_only_nodes:" + node)
+                .required("count")
+                .asInt();
     }
 
     private static void assertVerified(Resources resources, String name, String source) {

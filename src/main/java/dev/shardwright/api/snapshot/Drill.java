@@ -27,7 +27,8 @@ public record Drill(
                 + " that hangs, delete its Restore (<schedule>-drill-<date>-<time>).")
         String schedule,
 
-        @Size(max = 100) @JsonPropertyDescription("Indices and data streams to restore. Default: as for a Restore, but a"
+        @Size(max = 100)
+        @JsonPropertyDescription("Indices and data streams to restore. Default: as for a Restore, but a"
                 + " throwAwayCluster then runs a whole recovery.")
         List<String> indices,
 

@@ -1,8 +1,8 @@
 package dev.shardwright.api.snapshot;
 
-import dev.shardwright.api.Copies;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Copies;
 import java.util.List;
 
 /** A drill that has done what spec.restoreFrom would do after a loss. */

@@ -40,7 +40,8 @@ public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implemen
 
     /** Whether the recovery of a temporary cluster does its work. The schedule then writes its status. */
     public boolean onlyRecordsDrill() {
-        return purpose() == RestorePurpose.DRILL && getMetadata().getAnnotations().containsKey(OF_RECOVERY_POINT);
+        return purpose() == RestorePurpose.DRILL
+                && getMetadata().getAnnotations().containsKey(OF_RECOVERY_POINT);
     }
 
     /** Whether it has begun to change its cluster, and has not ended. */

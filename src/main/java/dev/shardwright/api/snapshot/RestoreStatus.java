@@ -1,6 +1,5 @@
 package dev.shardwright.api.snapshot;
 
-import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -68,8 +67,9 @@ public record RestoreStatus(
         VerificationResult verification,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonPropertyDescription("For spec.restoreFrom: the settings of the lost cluster that would have kept its data from coming back."
-                + " At most 1,000 are listed.")
+        @JsonPropertyDescription(
+                "For spec.restoreFrom: the settings of the lost cluster that would have kept its data from coming back."
+                        + " At most 1,000 are listed.")
         List<String> overridden,
 
         @JsonPropertyDescription("Internal record: what is restored, and the settings to set again at the end."
@@ -87,7 +87,7 @@ public record RestoreStatus(
 
     public RestoreStatus {
         overridden = Copies.of(overridden);
- conditions = Copies.of(conditions);
+        conditions = Copies.of(conditions);
     }
 
     public static RestoreStatus none() {

@@ -1,6 +1,5 @@
 package dev.shardwright.api.snapshot;
 
-import dev.shardwright.api.snapshot.SnapshotScheduleStatusBuilder;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;

@@ -113,7 +113,11 @@ public record ReconcileResult(
     }
 
     public RecoveryState recovery() {
-        return RecoveryState.of(Optional.ofNullable(cluster.getSpec().restoreFrom()), additions.recovery(), awaitsData(), !missing().isEmpty());
+        return RecoveryState.of(
+                Optional.ofNullable(cluster.getSpec().restoreFrom()),
+                additions.recovery(),
+                awaitsData(),
+                !missing().isEmpty());
     }
 
     /** The UUID of the cluster, or the last known one. */

@@ -50,7 +50,8 @@ public final class IndexJson {
 
         record Role(boolean primary) {}
 
-        record SequenceNumber(BigInteger maxSeqNo, Optional<BigInteger> localCheckpoint, Optional<BigInteger> globalCheckpoint) {}
+        record SequenceNumber(
+                BigInteger maxSeqNo, Optional<BigInteger> localCheckpoint, Optional<BigInteger> globalCheckpoint) {}
 
         Map<String, IndexOperations> byIndex() {
             require(responses.failed() == 0, "not every shard answered");
@@ -62,7 +63,9 @@ public final class IndexJson {
                         .toList();
                 long operations =
                         primaries.stream().mapToLong(Operations::count).sum();
-                long lag = index.shards.values().stream().mapToLong(Operations::lag).sum();
+                long lag = index.shards.values().stream()
+                        .mapToLong(Operations::lag)
+                        .sum();
                 all.put(name, new IndexOperations(index.uuid, primaries.size(), operations, lag));
             });
             return all;
@@ -73,13 +76,15 @@ public final class IndexJson {
          * newer, but it is far behind while a new copy recovers.
          */
         private static long lag(List<Copy> copies) {
-            Optional<Copy> primary = copies.stream().filter(copy -> copy.routing.primary).findFirst();
+            Optional<Copy> primary =
+                    copies.stream().filter(copy -> copy.routing.primary).findFirst();
             Optional<BigInteger> global = primary.flatMap(Copy::seqNo).flatMap(SequenceNumber::globalCheckpoint);
             if (global.isEmpty()) {
                 return 0;
             }
             BigInteger lowest = copies.stream()
-                    .map(copy -> copy.seqNo.flatMap(SequenceNumber::localCheckpoint).orElse(NO_OPERATION))
+                    .map(copy ->
+                            copy.seqNo.flatMap(SequenceNumber::localCheckpoint).orElse(NO_OPERATION))
                     .reduce(BigInteger::min)
                     .orElseThrow();
             long written = count(primary.orElseThrow());

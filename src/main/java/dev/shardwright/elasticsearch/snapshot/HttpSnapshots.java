@@ -1,10 +1,10 @@
 package dev.shardwright.elasticsearch.snapshot;
 
 import co.elastic.clients.elasticsearch.features.ResetFeaturesRequest;
-import com.fasterxml.jackson.databind.JsonNode;
 import co.elastic.clients.elasticsearch.snapshot.RestoreResponse;
 import co.elastic.clients.elasticsearch.snapshot.VerifyRepositoryRequest;
 import co.elastic.clients.json.JsonData;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.Done;
@@ -341,22 +341,45 @@ public interface HttpSnapshots extends SnapshotApi {
     /** The status is 207 or 500 if one feature could not be reset. It then keeps its indices. */
     @Override
     default Reply<Outcome<Done>> resetFeatures() {
-        return change(Request.checked(ResetFeaturesRequest._ENDPOINT, ResetFeaturesRequest.of(all -> all), JsonNode.class, results -> new Done()), 500);
+        return change(
+                Request.checked(
+                        ResetFeaturesRequest._ENDPOINT,
+                        ResetFeaturesRequest.of(all -> all),
+                        JsonNode.class,
+                        results -> new Done()),
+                500);
     }
 
     /** @param harmless the statuses of errors that count as done */
     private Reply<Outcome<Done>> change(Request<Done> request, Integer... harmless) {
- return client().ask(request.accepting(error -> List.of(harmless).contains(error.status()) ? Optional.of(new Done()) : Optional.empty()).as(Kind.SLOW).refusable());
+        return client().ask(request.accepting(error ->
+                        List.of(harmless).contains(error.status()) ? Optional.of(new Done()) : Optional.empty())
+                .as(Kind.SLOW)
+                .refusable());
     }
 
     @Override
     default Reply<Outcome<Done>> runLifecyclePolicies(boolean run) {
-        return change(Request.confirmed(SERVER_TIMEOUTS, es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged()), 400, 405);
+        return change(
+                Request.confirmed(
+                        SERVER_TIMEOUTS,
+                        es -> run
+                                ? es.ilm().start().acknowledged()
+                                : es.ilm().stop().acknowledged()),
+                400,
+                405);
     }
 
     @Override
     default Reply<Outcome<Done>> runWatches(boolean run) {
-        return change(Request.confirmed(Map.of(), es -> run ? es.watcher().start().acknowledged() : es.watcher().stop().acknowledged()), 400, 405);
+        return change(
+                Request.confirmed(
+                        Map.of(),
+                        es -> run
+                                ? es.watcher().start().acknowledged()
+                                : es.watcher().stop().acknowledged()),
+                400,
+                405);
     }
 
     /** Other templates can have large mappings. If no name matches, the server answers 404 with an empty list. */

@@ -1,6 +1,5 @@
 package dev.shardwright.operator.metrics;
 
-import dev.shardwright.api.snapshot.ProvenRecovery;
 import static dev.shardwright.operator.metrics.MetricsText.labels;
 
 import dev.shardwright.api.ElasticCluster;
@@ -10,6 +9,7 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -147,7 +147,8 @@ final class ResourceMetrics {
                     SCHEDULE + "proven_recovery_timestamp_seconds",
                     "When a drill of a SnapshotSchedule last proved a recovery, in seconds since 1970.",
                     SnapshotSchedule.class,
-                    schedule -> provenRecovery(schedule, proof -> Timestamps.parse(proof.at()).map(Instant::getEpochSecond))),
+                    schedule -> provenRecovery(
+                            schedule, proof -> Timestamps.parse(proof.at()).map(Instant::getEpochSecond))),
             new Metric<>(
                     SCHEDULE + "proven_recovery_duration_seconds",
                     "How long the last proven recovery took, from the creation of its cluster until it served clients.",
@@ -309,7 +310,8 @@ final class ResourceMetrics {
                 .map(time -> new Sample(namesOfResource(schedule), time.getEpochSecond()));
     }
 
-    private static Stream<Sample> provenRecovery(SnapshotSchedule schedule, Function<ProvenRecovery, Optional<Long>> field) {
+    private static Stream<Sample> provenRecovery(
+            SnapshotSchedule schedule, Function<ProvenRecovery, Optional<Long>> field) {
         return status(schedule)
                 .flatMap(status -> Optional.ofNullable(status.lastProvenRecovery()).flatMap(field).stream())
                 .map(value -> new Sample(namesOfResource(schedule), value));

@@ -42,7 +42,8 @@ public record RecoveryRule(
     private static final int ATTEMPTS = 3;
 
     private static final String SUCCEEDED = "Succeeded";
-    private static final String GIVE_UP = ". To serve clients without the missing data, remove spec.restoreFrom: lifecycle policies then run on the restored indices";
+    private static final String GIVE_UP =
+            ". To serve clients without the missing data, remove spec.restoreFrom: lifecycle policies then run on the restored indices";
 
     /** A clause that advises a field of a Restore, up to the end of its sentence. spec.restoreFrom cannot set those. */
     private static final Pattern ADVICE_FOR_RESTORES = Pattern.compile(
@@ -111,8 +112,14 @@ public record RecoveryRule(
         return repository()
                 .flatMap(repository -> currentChoice(repository)
                         .filter(choice -> !name(restore).contains(choice.request()))
-                        .filter(choice -> choice.snapshot() == null || !restore.getSpec()
-                                .equals(restore(name(restore), choice, from(), repository.getSpec().readOnly()).getSpec())))
+                        .filter(choice -> choice.snapshot() == null
+                                || !restore.getSpec()
+                                        .equals(restore(
+                                                        name(restore),
+                                                        choice,
+                                                        from(),
+                                                        repository.getSpec().readOnly())
+                                                .getSpec())))
                 .isPresent();
     }
 
@@ -123,7 +130,8 @@ public record RecoveryRule(
                 .map(choice -> remark(choice, restore))
                 .orElse("");
         String leftOut = Labels.annotation(restore, Labels.LEFT_OUT_FEATURES)
-                .map(features -> ". Features left out, because they can have credentials: " + features.replace(",", ", "))
+                .map(features ->
+                        ". Features left out, because they can have credentials: " + features.replace(",", ", "))
                 .orElse("");
         // The result is a condition, whose message can be cut.
         int overridden = restore.getStatus().overridden().size();
@@ -148,7 +156,8 @@ public record RecoveryRule(
     /** Only a successful read since the last attempt counts: a repository that cannot be read is never empty. */
     private Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
         return RecoveryChoice.in(repository)
-                .filter(choice -> uuid.isPresent() && RecoveryState.request(uuid.get(), from()).equals(choice.request())
+                .filter(choice -> uuid.isPresent()
+                        && RecoveryState.request(uuid.get(), from()).equals(choice.request())
                         && Objects.requireNonNullElse(choice.failedAttempts(), failedAttempts()) == failedAttempts());
     }
 
@@ -206,7 +215,8 @@ public record RecoveryRule(
                 return new Step(
                         status(State.Restoring, name, "starting the restore of snapshot " + choice.snapshot()),
                         false,
-                        Optional.of(restore(name, choice, from(), repository.getSpec().readOnly())));
+                        Optional.of(restore(
+                                name, choice, from(), repository.getSpec().readOnly())));
             }
             if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), choice, repository)) {
                 return step(State.Waiting, name, failure(failed.get(), choice, from()), true);
@@ -217,12 +227,14 @@ public record RecoveryRule(
     private static boolean mayPassNextTime(Restore failed, RecoveryChoice choice, SnapshotRepository repository) {
         boolean isReplaced = !choice.snapshot().equals(failed.getSpec().snapshot());
         // Elasticsearch can create one of its logs just after the check. The next check leaves it out.
- boolean hasPassedCheck = failed.getStatus().startedAt() != null;
- return repository.getStatus().doubt() == null
+        boolean hasPassedCheck = failed.getStatus().startedAt() != null;
+        return repository.getStatus().doubt() == null
                 && Conditions.find(failed, SUCCEEDED)
                         .filter(result -> SnapshotReason.RestoreFailed.isOf(result)
-                                || (hasPassedCheck && (SnapshotReason.IndexConflict.isOf(result) || SnapshotReason.IndexOriginUnknown.isOf(result)))
- || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
+                                || (hasPassedCheck
+                                        && (SnapshotReason.IndexConflict.isOf(result)
+                                                || SnapshotReason.IndexOriginUnknown.isOf(result)))
+                                || (isReplaced && SnapshotReason.SnapshotMissing.isOf(result)))
                         .isPresent();
     }
 

@@ -20,7 +20,8 @@ public record RecoveryState(
         boolean isOpen,
         boolean isRestored,
         Optional<RestoreFrom> declared,
-        int failedAttempts, boolean lacksNodes) {
+        int failedAttempts,
+        boolean lacksNodes) {
     public static final RecoveryState NONE = new RecoveryState(Optional.empty(), false, false);
 
     public RecoveryState(Optional<RestoreFrom> from, boolean isOpen, boolean isRestored) {
@@ -28,13 +29,15 @@ public record RecoveryState(
     }
 
     /** @param status absent if the cluster has formed without spec.restoreFrom */
-    public static RecoveryState of(Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
+    public static RecoveryState of(
+            Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
         return new RecoveryState(
                 status.flatMap(any -> declared),
                 isOpen,
                 !isOpen && status.map(RecoveryStatus::state).equals(Optional.of(RecoveryStatus.State.Restored)),
                 declared,
-                status.map(RecoveryStatus::failedAttempts).orElse(0), isOpen && lacksNodes);
+                status.map(RecoveryStatus::failedAttempts).orElse(0),
+                isOpen && lacksNodes);
     }
 
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */

@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.backup;
 
-import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
-import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -12,6 +10,7 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.snapshot.NewSnapshot;
@@ -24,6 +23,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.steps.Progress;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;

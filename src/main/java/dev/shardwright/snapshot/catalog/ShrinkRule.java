@@ -22,7 +22,9 @@ record ShrinkRule(CatalogEntry chosen) {
     }
 
     private boolean selectsAllOf(CatalogEntry earlier) {
-        return chosen.isOfCluster() || !chosen.recordsSelection() || earlier.selection().equals(chosen.selection());
+        return chosen.isOfCluster()
+                || !chosen.recordsSelection()
+                || earlier.selection().equals(chosen.selection());
     }
 
     /** An export of a few indices says nothing about most data. */
@@ -46,7 +48,8 @@ record ShrinkRule(CatalogEntry chosen) {
         }
         Amount now = Amount.of(chosen);
         return series.stream()
-                .flatMap(earlier -> search(now, earlier, now.isNothing() ? earlier.size() : recent(earlier, series)).stream())
+                .flatMap(earlier ->
+                        search(now, earlier, now.isNothing() ? earlier.size() : recent(earlier, series)).stream())
                 .max(Comparator.comparing(CatalogEntry::hasGlobalState)
                         .thenComparing(larger -> larger.isOfCluster() || larger.hasOnlyExclusions())
                         .thenComparing(CatalogEntry::start));
@@ -56,7 +59,8 @@ record ShrinkRule(CatalogEntry chosen) {
         CatalogEntry last = earlier.getFirst();
         boolean isFollowed = all.stream()
                 .map(List::getFirst)
-                .anyMatch(other -> other.series().equals(last.series()) && other.start().isAfter(last.start()));
+                .anyMatch(other ->
+                        other.series().equals(last.series()) && other.start().isAfter(last.start()));
         boolean isPrevious = (isOfOwnSeries(last) || chosen.series().isEmpty()) && (selectsAllOf(last) || !isFollowed);
         return Math.max(within(SnapshotChoiceRule.WEEK, earlier), isPrevious ? Math.min(1, within(MONTH, earlier)) : 0);
     }
@@ -116,7 +120,8 @@ record ShrinkRule(CatalogEntry chosen) {
         static Amount of(CatalogEntry snapshot, Predicate<String> names) {
             SnapshotContent content = snapshot.content();
             Predicate<String> isCompared = index -> content.isOfApplication(index) && names.test(content.owner(index));
-            List<String> indices = content.info().indices().stream().filter(isCompared).toList();
+            List<String> indices =
+                    content.info().indices().stream().filter(isCompared).toList();
             List<CarriedCounts.Group> groups = CarriedCounts.in(content.info()).stream()
                     .filter(group -> group.indices().stream().allMatch(isCompared))
                     .toList();

@@ -1,10 +1,10 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.trust.DoubtRule;

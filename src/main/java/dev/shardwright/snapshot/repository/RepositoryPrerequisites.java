@@ -16,7 +16,8 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** What must be true before the operator sends requests about a repository to its cluster. */
-record RepositoryPrerequisites(SnapshotRepository repository, RepositoryReferences references, RepositoryAccess access) {
+record RepositoryPrerequisites(
+        SnapshotRepository repository, RepositoryReferences references, RepositoryAccess access) {
     /** Throws a FailedException with the first problem. */
     void check() {
         require(SnapshotReason.InvalidSpec, Registration.problem(repository));

@@ -280,9 +280,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))
                 .build());
-        if (earlier.isPresent()
-                && !earlier.get().succeeded()
-                && access == RepositoryAccess.WRITER) {
+        if (earlier.isPresent() && !earlier.get().succeeded() && access == RepositoryAccess.WRITER) {
             retry = VERIFICATION_PERIOD;
             throw new FailedException(
                     SnapshotReason.SecondWriter,

@@ -1,8 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.elasticsearch.content.StoredSettings;
@@ -11,7 +9,6 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What a restore changes in its cluster for a while. The settings are transient: the persistent ones of the user stay as

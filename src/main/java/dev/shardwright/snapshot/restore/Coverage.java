@@ -41,7 +41,7 @@ record Coverage(
         List<String> lifecycles,
         List<CarriedCounts.Group> carried,
         ClusterTuning tuning,
- RecoveryChanges recovery) {
+        RecoveryChanges recovery) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 

@@ -4,13 +4,11 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.cluster.IndexShards;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.elasticsearch.index.IndexDetails;
-import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.verification.Mount;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,15 +42,23 @@ record DetectRestoreStart(
         if (open.isEmpty()) {
             return evaluate(there, Set.of());
         }
-        List<String> reporting = there.stream().filter(i -> i.open() && !(isRecovery && hidesRecoveries(i))).map(IndexDetails::name).toList();
+        List<String> reporting = there.stream()
+                .filter(i -> i.open() && !(isRecovery && hidesRecoveries(i)))
+                .map(IndexDetails::name)
+                .toList();
         Set<String> restored = restored(
                 cluster.require(api -> api.shardStates(open)),
-                reporting.isEmpty() ? List.of() : TargetCluster.accepted(RestoreProgress.recoveries(cluster, reporting)));
+                reporting.isEmpty()
+                        ? List.of()
+                        : TargetCluster.accepted(RestoreProgress.recoveries(cluster, reporting)));
         if (open.size() == targets.size()) {
-            // The shards of a mounted index show the snapshot from which it was mounted, and not this one. A block can hide it.
+            // The shards of a mounted index show the snapshot from which it was mounted, and not this one. A block can
+            // hide it.
             // Without clients, one index speaks for those whose node has left.
- boolean areAllOurs = isRecovery && !restored.isEmpty();
- there.stream().filter(i -> areAllOurs || Mount.of(i).isPresent() || hidesRecoveries(i)).forEach(i -> restored.add(i.name()));
+            boolean areAllOurs = isRecovery && !restored.isEmpty();
+            there.stream()
+                    .filter(i -> areAllOurs || Mount.of(i).isPresent() || hidesRecoveries(i))
+                    .forEach(i -> restored.add(i.name()));
         }
         return evaluate(there, restored);
     }

@@ -42,14 +42,15 @@ final class EarlierRestore {
                 && facts.unreadable().stream().noneMatch(index -> targets.contains(index.name()));
         boolean isMarked = RestoreMark.isNeeded(restore);
         Map<String, String> marks = isMarked ? new Marks(cluster).all() : Map.of();
-        
+
         RepeatRule rule = new RepeatRule(
                 restore,
                 record.place(),
                 marks,
                 isHarmless,
                 isMarked ? restoredBefore(cluster, record) : Optional.empty());
-        if (RestorePolicy.of(restore).request(restore, record).globalState() && rule.refusal().isEmpty()) {
+        if (RestorePolicy.of(restore).request(restore, record).globalState()
+                && rule.refusal().isEmpty()) {
             requireRoom(marks);
         }
         return rule;
@@ -70,8 +71,10 @@ final class EarlierRestore {
         Optional<WaitingException> recovery = Optional.empty();
         for (SnapshotLocation place : new RestorePrerequisites(restore, references).placesWithoutSnapshot()) {
             try {
-                Map<String, String> marks = new Marks(clusters.at(() -> references.cluster(restore, place), run::check)).all();
-                Optional<RestoreMark> mark = RestoreMark.of(restore, marks).content().known();
+                Map<String, String> marks =
+                        new Marks(clusters.at(() -> references.cluster(restore, place), run::check)).all();
+                Optional<RestoreMark> mark =
+                        RestoreMark.of(restore, marks).content().known();
                 if (mark.isPresent()) {
                     SnapshotLocation marked = place.with(Mark.line(mark.get().snapshot()));
                     return new RepeatRule(restore, marked, marks, false, Optional.empty())

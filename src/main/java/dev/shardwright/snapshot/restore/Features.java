@@ -33,7 +33,11 @@ final class Features {
 
     /** Their indices in a snapshot. */
     static List<String> systemIndices(RestoreSpec spec, SnapshotInfo snapshot) {
-        return of(spec).stream().flatMap(feature -> snapshot.indicesByFeature().getOrDefault(feature, List.of()).stream()).distinct().sorted().toList();
+        return of(spec).stream()
+                .flatMap(feature -> snapshot.indicesByFeature().getOrDefault(feature, List.of()).stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Whether a spec restores features or the global state. */

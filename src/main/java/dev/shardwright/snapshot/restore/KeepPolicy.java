@@ -1,15 +1,15 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.data.DataApi;
-import java.time.Duration;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.cluster.IndexShards;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.kubernetes.ShortList;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.cluster.ShardCopy;
-import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.api.snapshot.SnapshotReason;
 
 /** The restored indices stay, also after a failure: for users, Migrations, and drills of some indices in their own cluster. */
 record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements RestorePolicy {
@@ -26,7 +26,8 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
         return (isOwn || at.spec().maxBytesPerSec() != null
                         ? Optional.of(at.cluster().require(DataApi::storedSettings))
                         : at.cluster().attempt(DataApi::storedSettings))
-                .map(stored -> ClusterTuning.of(at, stored, isOwn && checked.facts().hasNoUserData()))
+                .map(stored ->
+                        ClusterTuning.of(at, stored, isOwn && checked.facts().hasNoUserData()))
                 .map(tuning -> checked.with(coverage -> coverage.tuning(tuning)))
                 .orElse(checked);
     }
@@ -34,14 +35,17 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
     @Override
     public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
-        return progress.failure().map(why -> why
-                + (progress.refused().isEmpty() ? "" : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
-                        + " have, delete the index and restore it again with these settings in spec.ignoreIndexSettings")
-                + ". The cluster is red, and its snapshots fail, until you delete these indices: "
-                + ShortList.of(progress.unfinished())
-                + (hasOverwritten
-                        ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
-                        : ""));
+        return progress.failure()
+                .map(why -> why
+                        + (progress.refused().isEmpty()
+                                ? ""
+                                : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
+                                        + " have, delete the index and restore it again with these settings in spec.ignoreIndexSettings")
+                        + ". The cluster is red, and its snapshots fail, until you delete these indices: "
+                        + ShortList.of(progress.unfinished())
+                        + (hasOverwritten
+                                ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
+                                : ""));
     }
 
     @Override
@@ -73,7 +77,9 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
                     .toList();
             if (open.contains(ShardCopy.State.INITIALIZING)) {
                 end = at.run().now().plus(REPLICAS_START);
-                at.run().progress(at.report().waiting(SnapshotReason.Restoring, "copying replicas: " + open.size() + " left"));
+                at.run()
+                        .progress(at.report()
+                                .waiting(SnapshotReason.Restoring, "copying replicas: " + open.size() + " left"));
             } else if (open.isEmpty() || at.run().now().isAfter(end)) {
                 return;
             }

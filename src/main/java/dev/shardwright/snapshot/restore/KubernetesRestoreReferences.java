@@ -1,18 +1,18 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.cluster.ClusterDirectory;
-import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.cluster.ClusterDirectory;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;

@@ -1,16 +1,16 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.Collections;
-import java.util.stream.Collectors;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
-import java.util.HashSet;
 import dev.shardwright.elasticsearch.index.IndexDetails;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The indices that a failed attempt of a recovery has left, and that the next one deletes. It has no side effects. */
 final class LeftoverRule {
@@ -21,12 +21,19 @@ final class LeftoverRule {
 
     /** Its indices, and what rollovers have added to them since. The cluster has served no client. */
     static List<IndexDetails> of(RestoreRecord failed, List<IndexDetails> indices, List<DataStreamInfo> streams) {
-        Set<String> left = indices.stream().filter(failed::hasMade).map(IndexDetails::name)
+        Set<String> left = indices.stream()
+                .filter(failed::hasMade)
+                .map(IndexDetails::name)
                 .collect(Collectors.toCollection(TreeSet::new));
-        streams.stream().filter(stream -> !Collections.disjoint(left, stream.all())).forEach(stream -> left.addAll(stream.all()));
-        Set<String> successors = left.stream().flatMap(name -> position(name, 1).stream()).collect(Collectors.toCollection(HashSet::new));
+        streams.stream()
+                .filter(stream -> !Collections.disjoint(left, stream.all()))
+                .forEach(stream -> left.addAll(stream.all()));
+        Set<String> successors = left.stream()
+                .flatMap(name -> position(name, 1).stream())
+                .collect(Collectors.toCollection(HashSet::new));
         for (String name : indices.stream().map(IndexDetails::name).sorted().toList()) {
-            if (name.matches(".+-0[0-9]{5}") && position(name, 0).filter(successors::contains).isPresent()) {
+            if (name.matches(".+-0[0-9]{5}")
+                    && position(name, 0).filter(successors::contains).isPresent()) {
                 left.add(name);
                 position(name, 1).ifPresent(successors::add);
             }
@@ -35,7 +42,8 @@ final class LeftoverRule {
     }
 
     private static Optional<String> position(String name, int later) {
-        return Optional.of(NUMBERED.matcher(name)).filter(Matcher::matches)
+        return Optional.of(NUMBERED.matcher(name))
+                .filter(Matcher::matches)
                 .map(parts -> parts.group(1) + " " + (Integer.parseInt(parts.group(2)) + later));
     }
 }

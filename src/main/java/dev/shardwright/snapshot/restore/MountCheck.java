@@ -62,8 +62,9 @@ record MountCheck(Map<String, Mount> mounts) {
             return;
         }
         notes.add(Mount.describe(mounts));
-        problems(license, repositories).forEach(why -> obstacles.add(
-                new Obstacle(SnapshotReason.MountedSnapshotMissing, why + ", or set spec.mountedIndices to Skip")));
+        problems(license, repositories)
+                .forEach(why -> obstacles.add(new Obstacle(
+                        SnapshotReason.MountedSnapshotMissing, why + ", or set spec.mountedIndices to Skip")));
     }
 
     List<String> problems(Optional<String> license, Repositories repositories) {
@@ -79,7 +80,9 @@ record MountCheck(Map<String, Mount> mounts) {
                         mount, registered, name -> snapshots.computeIfAbsent(name, repositories::snapshots))
                 .ifPresent(why ->
                         problems.computeIfAbsent(why, w -> new TreeMap<>()).put(index, mount)));
-        return problems.keySet().stream().map(why -> Mount.describe(problems.get(why)) + ". " + why).toList();
+        return problems.keySet().stream()
+                .map(why -> Mount.describe(problems.get(why)) + ". " + why)
+                .toList();
     }
 
     /** Elasticsearch finds the repository by its UUID, which it does not know until it has read the repository. */

@@ -1,20 +1,20 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.recovery.RecoveryPause;
-import java.util.stream.Stream;
-import dev.shardwright.recovery.BlockingSettingsRule;
-import java.util.stream.Collectors;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.data.DataApi;
-import dev.shardwright.workflow.FailedException;
 import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.recovery.BlockingSettingsRule;
+import dev.shardwright.recovery.RecoveryPause;
+import dev.shardwright.workflow.FailedException;
 import java.util.List;
 import java.util.Map;
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import java.util.Set;
-import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.api.snapshot.SnapshotReason;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Overrides the index settings that keep a recovery from copying or counting an index. They cannot be read in a snapshot, but
@@ -25,14 +25,19 @@ record RecoveredIndices(RestoreRun at) {
     RestoreRecord adjust(RestoreRecord recorded) {
         RestoredIndices requests = new RestoredIndices(at.cluster());
         RestoreRecord record = recorded;
-        if (!RestoreProgress.shardsOf(at.cluster(), record).isDone() && at.references().isAwaited(at.restore())) {
+        if (!RestoreProgress.shardsOf(at.cluster(), record).isDone()
+                && at.references().isAwaited(at.restore())) {
             RecoveryPause.begin(at.cluster()); // A restart of all nodes ends transient settings.
         }
         while (true) {
             List<String> system = record.coverage().system();
-            List<IndexDetails> all = requests.read(Stream.concat(record.targetNames().stream(), system.stream()).toList()).stream()
-                    .filter(index -> recorded.hasMade(index) || system.contains(index.name()))
-                    .toList();
+            List<IndexDetails> all =
+                    requests
+                            .read(Stream.concat(record.targetNames().stream(), system.stream())
+                                    .toList())
+                            .stream()
+                            .filter(index -> recorded.hasMade(index) || system.contains(index.name()))
+                            .toList();
             List<IndexDetails> indices = all.stream().filter(record::hasMade).toList();
             RestoreProgress shards = RestoreProgress.shardsOf(at.cluster(), record);
             RestoreRecord next = withBlocks(withRemovals(record, all, shards), indices);
@@ -41,11 +46,16 @@ record RecoveredIndices(RestoreRun at) {
             for (IndexDetails index : indices) {
                 if (!blocksToLift(index, changes).isEmpty()) {
                     // This fails if the status is outdated, and the blocks were set back already.
-                    at.run().write(at.report().waiting(SnapshotReason.Restoring, "lifting the blocks of indices until they are counted"));
+                    at.run()
+                            .write(at.report()
+                                    .waiting(
+                                            SnapshotReason.Restoring,
+                                            "lifting the blocks of indices until they are counted"));
                     requests.unblock(index);
                 }
             }
-            List<IndexDetails> pending = all.stream().filter(index -> isPending(index, changes)).toList();
+            List<IndexDetails> pending =
+                    all.stream().filter(index -> isPending(index, changes)).toList();
             if (pending.isEmpty()) {
                 return record;
             }
@@ -54,14 +64,28 @@ record RecoveredIndices(RestoreRun at) {
             pending.stream()
                     .filter(index -> next.hasMade(index) && (!index.open() || !busy.contains(index.name())))
                     .map(IndexDetails::name)
-                    .collect(Collectors.groupingBy(name -> changes.removedFrom(name).keySet()))
+                    .collect(Collectors.groupingBy(
+                            name -> changes.removedFrom(name).keySet()))
                     .forEach((keys, names) -> restoreAgain(next, names, List.of(), keys));
             if (!pending.stream().allMatch(next::hasMade)) {
-                restoreAgain(next, List.of(), at.spec().featureStates(),
-                        system.stream().flatMap(name -> changes.removedFrom(name).keySet().stream()).collect(Collectors.toSet()));
+                restoreAgain(
+                        next,
+                        List.of(),
+                        at.spec().featureStates(),
+                        system.stream()
+                                .flatMap(name -> changes.removedFrom(name).keySet().stream())
+                                .collect(Collectors.toSet()));
             }
-            at.run().progress(at.report().waiting(SnapshotReason.Restoring, "restoring without the allocation settings that no node accepts: "
-                    + ShortList.of(pending.stream().map(IndexDetails::name).toList(), 3)));
+            at.run()
+                    .progress(at.report()
+                            .waiting(
+                                    SnapshotReason.Restoring,
+                                    "restoring without the allocation settings that no node accepts: "
+                                            + ShortList.of(
+                                                    pending.stream()
+                                                            .map(IndexDetails::name)
+                                                            .toList(),
+                                                    3)));
             at.pause();
         }
     }
@@ -72,7 +96,9 @@ record RecoveredIndices(RestoreRun at) {
             return record;
         }
         if (at.awaitNodes()) {
-            throw new FailedException(SnapshotReason.RestoreFailed, "a node was away when these indices needed one: " + ShortList.of(unexplained, 3));
+            throw new FailedException(
+                    SnapshotReason.RestoreFailed,
+                    "a node was away when these indices needed one: " + ShortList.of(unexplained, 3));
         }
         BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
         RecoveryChanges changes = record.coverage().recovery();
@@ -87,7 +113,8 @@ record RecoveredIndices(RestoreRun at) {
         if (!unexplained.isEmpty()) {
             throw new FailedException(
                     SnapshotReason.NoMatchingNode,
-                    "no node takes a shard of " + ShortList.of(unexplained, 3) + ". Check the free disk space, the roles and the config of the"
+                    "no node takes a shard of " + ShortList.of(unexplained, 3)
+                            + ". Check the free disk space, the roles and the config of the"
                             + " node pools, and for a mounted index the license. GET /_cluster/allocation/explain has the cause");
         }
         return record.with(record.coverage().toBuilder().recovery(changes).build());
@@ -98,8 +125,7 @@ record RecoveredIndices(RestoreRun at) {
         Map<String, RestoreRecord.RestoredIndex> made = new TreeMap<>(record.made());
         for (IndexDetails index : indices) {
             Map<String, String> originals = new TreeMap<>(made.get(index.name()).originals());
-            blocksToLift(index, record.coverage().recovery())
-                    .forEach(block -> originals.put(block, "true"));
+            blocksToLift(index, record.coverage().recovery()).forEach(block -> originals.put(block, "true"));
             if (RestoredIndices.needsWriteBlock(index)) {
                 originals.put(RestoredIndices.WRITE, index.settings().get(RestoredIndices.WRITE));
             }
@@ -111,8 +137,9 @@ record RecoveredIndices(RestoreRun at) {
     /** A read-only index can be counted, but not closed.  */
     private static List<String> blocksToLift(IndexDetails index, RecoveryChanges changes) {
         List<String> blocks = RestoredIndices.blocks(index);
-        boolean mustClose = changes.removed().containsKey(index.name()) || changes.closed().contains(index.name());
-        return !mustClose && blocks.equals(List.of(RestoredIndices.READ_ONLY))  ? List.of() : blocks;
+        boolean mustClose =
+                changes.removed().containsKey(index.name()) || changes.closed().contains(index.name());
+        return !mustClose && blocks.equals(List.of(RestoredIndices.READ_ONLY)) ? List.of() : blocks;
     }
 
     private static boolean isPending(IndexDetails index, RecoveryChanges changes) {
@@ -122,7 +149,10 @@ record RecoveredIndices(RestoreRun at) {
     /** Elasticsearch replaces the indices of features, and others only if they are closed. */
     private void restoreAgain(RestoreRecord record, List<String> names, List<String> features, Set<String> keys) {
         names.forEach(name -> at.cluster().require(api -> api.close(name)));
-        new RestoreStarter(at, record).require(NewRestore.of(at.spec(), names)
-                .withState(false, features).without(RecoveryPolicy.OF_FULL_DISK).without(keys));
+        new RestoreStarter(at, record)
+                .require(NewRestore.of(at.spec(), names)
+                        .withState(false, features)
+                        .without(RecoveryPolicy.OF_FULL_DISK)
+                        .without(keys));
     }
 }

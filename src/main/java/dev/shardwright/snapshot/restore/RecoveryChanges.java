@@ -1,13 +1,13 @@
 package dev.shardwright.snapshot.restore;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.shardwright.api.Copies;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.recovery.LostSettings;
 import java.util.ArrayList;
 import java.util.Collections;
-import dev.shardwright.api.Copies;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import dev.shardwright.recovery.LostSettings;
 import java.util.Map;
-import dev.shardwright.kubernetes.ShortList;
 import java.util.TreeMap;
 
 /**
@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * @param remark what else the user must know; can be null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-record RecoveryChanges(List<String> cluster, Map<String, Map<String, String>> removed, List<String> closed, String remark) {
+record RecoveryChanges(
+        List<String> cluster, Map<String, Map<String, String>> removed, List<String> closed, String remark) {
     RecoveryChanges {
         cluster = Copies.of(cluster);
         removed = Collections.unmodifiableMap(new TreeMap<>(Copies.of(removed)));
@@ -41,13 +42,17 @@ record RecoveryChanges(List<String> cluster, Map<String, Map<String, String>> re
     /** The lines of status.overridden. */
     List<String> overridden() {
         List<String> lines = new ArrayList<>(cluster);
-        removed.forEach((index, settings) -> settings.forEach((key, value) -> lines.add(LostSettings.line(key, value, "removed from " + index))));
+        removed.forEach((index, settings) ->
+                settings.forEach((key, value) -> lines.add(LostSettings.line(key, value, "removed from " + index))));
         return lines;
     }
 
     /** Sentences for the result. */
     String describe() {
-        return (overridden().isEmpty() ? "" : ". Overridden settings (see status.overridden of the Restore): " + ShortList.of(overridden(), 4))
+        return (overridden().isEmpty()
+                        ? ""
+                        : ". Overridden settings (see status.overridden of the Restore): "
+                                + ShortList.of(overridden(), 4))
                 + (closed.isEmpty() ? "" : ". Closed again: " + ShortList.of(closed, 3))
                 + (remark == null ? "" : ". " + remark);
     }

@@ -1,13 +1,13 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.recovery.RecoveryPause;
 import java.time.Duration;
 import java.util.List;
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import java.util.Optional;
-import dev.shardwright.recovery.RecoveryPause;
-import dev.shardwright.api.snapshot.Restore;
 import java.util.Set;
-import dev.shardwright.kubernetes.ShortList;
 
 /**
  * One attempt of spec.restoreFrom. Its indices and the {@link RecoveryPause} stay after a failure, for the next attempt. One that
@@ -29,7 +29,11 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
         NewRestore all = RestorePolicy.super.request(restore, record).without(OF_FULL_DISK);
         return record.recovery().isEmpty()
                 ? all
-                : all.withState(false, all.featureStates().stream().filter(name -> !name.equals(RecoveryPreparation.SYNONYMS)).toList());
+                : all.withState(
+                        false,
+                        all.featureStates().stream()
+                                .filter(name -> !name.equals(RecoveryPreparation.SYNONYMS))
+                                .toList());
     }
 
     @Override
@@ -46,7 +50,8 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     @Override
     public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         if (interrupted.compareTo(NODE_RETURNS) > 0) {
-            return Optional.of("the restore was interrupted, and no node has all of " + ShortList.of(progress.unfinished()));
+            return Optional.of(
+                    "the restore was interrupted, and no node has all of " + ShortList.of(progress.unfinished()));
         }
         return mayHelp(progress, record) ? Optional.empty() : progress.firstFailure();
     }
@@ -56,9 +61,10 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
         List<String> closed = record.recovery().map(RecoveryChanges::closed).orElse(List.of());
         if (hasSucceeded && !closed.isEmpty()) {
-            new RestoredIndices(at.cluster()).read(closed).stream()
-                    .filter(index -> index.open() && record.hasMade(index))
-                    .forEach(index -> at.cluster().require(api -> api.close(index.name())));
+            new RestoredIndices(at.cluster())
+                    .read(closed).stream()
+                            .filter(index -> index.open() && record.hasMade(index))
+                            .forEach(index -> at.cluster().require(api -> api.close(index.name())));
         }
         record.setBack(at.cluster(), () -> {
             if (hasSucceeded && !isIsolated) {

@@ -1,35 +1,35 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
-import java.util.stream.Collectors;
-import dev.shardwright.snapshot.verification.Counts;
-import dev.shardwright.elasticsearch.data.DataApi;
-import dev.shardwright.snapshot.repository.DoubtMarks;
-import dev.shardwright.workflow.FailedException;
-import dev.shardwright.elasticsearch.index.IndexDetails;
-import dev.shardwright.elasticsearch.index.IndexList;
-import dev.shardwright.recovery.Isolation;
-import java.util.List;
-import dev.shardwright.recovery.LostSettings;
-import java.util.Map;
-import dev.shardwright.snapshot.steps.Mark;
-import dev.shardwright.snapshot.steps.Marks;
-import dev.shardwright.snapshot.verification.Mount;
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
-import java.util.Optional;
-import dev.shardwright.snapshot.verification.PackedJson;
-import dev.shardwright.recovery.RecoveryPause;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
-import java.util.Set;
-import dev.shardwright.kubernetes.ShortText;
-import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.api.snapshot.SnapshotReason;
-import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.connection.TargetCluster;
-import java.util.TreeMap;
+import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.elasticsearch.content.StoredSettings;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.recovery.Isolation;
+import dev.shardwright.recovery.LostSettings;
+import dev.shardwright.recovery.RecoveryPause;
+import dev.shardwright.snapshot.repository.DoubtMarks;
+import dev.shardwright.snapshot.steps.Mark;
+import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
+import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.Mount;
+import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The beginning of each attempt of a recovery. It removes what failed ones have left, and restores the global state alone, so that
@@ -42,8 +42,11 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
     RestoreRun.Checked run() {
         requireAwaited();
         Map<String, String> marks = new Marks(cluster()).all();
-        Optional<SnapshotInfo> snapshot = cluster().require(api -> api.snapshot(at.place().repository(), at.place().snapshot()));
-        boolean hasSucceeded = RestoreMark.of(at.restore(), marks).content().known()
+        Optional<SnapshotInfo> snapshot = cluster()
+                .require(api -> api.snapshot(at.place().repository(), at.place().snapshot()));
+        boolean hasSucceeded = RestoreMark.of(at.restore(), marks)
+                .content()
+                .known()
                 .filter(mark -> Boolean.TRUE.equals(mark.succeeded()))
                 .isPresent();
         if (hasSucceeded || snapshot.isEmpty()) {
@@ -51,7 +54,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         }
         List<Mark<RestoreMark>> attempts = attempts(marks);
         at.awaitNodes();
- new LostSettings(cluster()).removeBlocking();
+        new LostSettings(cluster()).removeBlocking();
         attempts.forEach(mark -> removeLeftovers(mark, snapshot.get()));
         RecoveryPause.begin(cluster());
         RestoreRun.Checked first = check(SnapshotNotes.NONE);
@@ -66,29 +69,40 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         restoreSynonyms(snapshot.get());
         RestoreRun.Checked checked = check(notes);
         // The rate of the lost cluster protected clients, which this one does not have yet.
-        ClusterTuning tuning = ClusterTuning.of(at, new StoredSettings(Map.of(), cluster().require(DataApi::storedSettings).temporary()), true);
-        return checked.with(coverage -> coverage.tuning(tuning).recovery(new RecoveryChanges(
-                overridden,
-                Map.of(),
-                notes.closed().stream().filter(checked.result().record().targets()::containsKey).toList(),
-                remark(found, checked.facts()))));
+        ClusterTuning tuning = ClusterTuning.of(
+                at,
+                new StoredSettings(
+                        Map.of(), cluster().require(DataApi::storedSettings).temporary()),
+                true);
+        return checked.with(coverage -> coverage.tuning(tuning)
+                .recovery(new RecoveryChanges(
+                        overridden,
+                        Map.of(),
+                        notes.closed().stream()
+                                .filter(checked.result().record().targets()::containsKey)
+                                .toList(),
+                        remark(found, checked.facts()))));
     }
 
     private void requireAwaited() {
         if (!at.references().isAwaited(at.restore())) {
             throw new FailedException(
-                    SnapshotReason.PutBack, "its cluster no longer waits for this Restore. No index was restored. Delete it");
+                    SnapshotReason.PutBack,
+                    "its cluster no longer waits for this Restore. No index was restored. Delete it");
         }
     }
 
     /** An attempt whose mark is unreadable may have succeeded, or may have left indices and settings behind. */
     private List<Mark<RestoreMark>> attempts(Map<String, String> marks) {
-        List<Mark<RestoreMark>> all = RestoreMark.each(marks, Restore.recoveryPrefix(at.spec().clusterRef().name())).toList();
+        List<Mark<RestoreMark>> all = RestoreMark.each(
+                        marks, Restore.recoveryPrefix(at.spec().clusterRef().name()))
+                .toList();
         for (Mark<RestoreMark> mark : all) {
             if (mark.isUnreadable()) {
                 throw new WaitingException(
                         SnapshotReason.MarkUnreadable,
-                        mark.problem() + ", so it is not known what an earlier recovery has restored. Check the data of the"
+                        mark.problem()
+                                + ", so it is not known what an earlier recovery has restored. Check the data of the"
                                 + " cluster. To restore again: " + Mark.deletion(mark.name()));
             }
         }
@@ -104,13 +118,17 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         RestoreRecord failed = withIndices(attempt.record());
         new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(failed)));
         List<IndexDetails> left = LeftoverRule.of(
-                failed, cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)), cluster().ask(DataApi::dataStreams));
+                failed,
+                cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)),
+                cluster().ask(DataApi::dataStreams));
         RestoredState features = new RestoredState(cluster(), at.restore(), failed);
         if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
             List<String> replaced = Features.systemIndices(at.spec(), next);
             if (!replaced.containsAll(failed.coverage().system())) {
                 cluster().require(DataApi::resetFeatures);
- requireNoUsers(failed.coverage().system().stream().filter(index -> !replaced.contains(index)).toList());
+                requireNoUsers(failed.coverage().system().stream()
+                        .filter(index -> !replaced.contains(index))
+                        .toList());
             }
             cluster().require(DataApi::deleteLegacyTemplates);
             new RestoredIndices(cluster()).delete(left);
@@ -122,9 +140,12 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
     /** Some versions do not let the operator reset the feature security. */
     private void requireNoUsers(List<String> unwanted) {
         if (!at.spec().featureStates().contains("security")
-                && new RestoredIndices(cluster()).read(unwanted).stream().anyMatch(index -> index.name().startsWith(".security"))) {
-            throw new FailedException(SnapshotReason.IndexConflict, "the users that a failed attempt has restored could not be removed."
-                    + " Delete this ElasticCluster and its volume claims, and apply it again");
+                && new RestoredIndices(cluster())
+                        .read(unwanted).stream().anyMatch(index -> index.name().startsWith(".security"))) {
+            throw new FailedException(
+                    SnapshotReason.IndexConflict,
+                    "the users that a failed attempt has restored could not be removed."
+                            + " Delete this ElasticCluster and its volume claims, and apply it again");
         }
     }
 
@@ -137,31 +158,42 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             return failed;
         }
         DetectRestoreStart start = new DetectRestoreStart(
-                at.place().repository(), failed.place().snapshot(), failed.targets().keySet(), Map.of(), Set.of());
+                at.place().repository(),
+                failed.place().snapshot(),
+                failed.targets().keySet(),
+                Map.of(),
+                Set.of());
         return failed.withRestored(
-                failed.recovery().isPresent() && start.detect(cluster(), true) instanceof RestoreStart.Started(var made) ? made : Map.of());
+                failed.recovery().isPresent() && start.detect(cluster(), true) instanceof RestoreStart.Started(var made)
+                        ? made
+                        : Map.of());
     }
 
     /** Filters are removed later, and mounts are awaited. */
     private RestoreRun.Checked check(SnapshotNotes notes) {
         RestoreRun.Checked checked = at.check(notes.mounts().keySet());
         return checked.with(checked.result().obstacles().stream()
-                .filter(why -> why.reason() != SnapshotReason.NoMatchingNode && why.reason() != SnapshotReason.MountedSnapshotMissing)
+                .filter(why -> why.reason() != SnapshotReason.NoMatchingNode
+                        && why.reason() != SnapshotReason.MountedSnapshotMissing)
                 .toList());
     }
 
     /** It replaces all marks. Only doubts are newer than those in the snapshot. */
     private List<String> restoreGlobalState(Map<String, String> marks) {
         if (isIsolated) {
-            Isolation.SETTINGS.forEach((key, value) -> cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
+            Isolation.SETTINGS.forEach(
+                    (key, value) -> cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
         }
         restoreState(true, List.of());
         List<String> overridden = new LostSettings(cluster()).override();
         if (isIsolated) {
-            cluster().require(api -> api.resetPersistentSettings(
-                    Isolation.REMOVED.stream().map(prefix -> prefix + "*").collect(Collectors.toSet())));
+            cluster()
+                    .require(api -> api.resetPersistentSettings(Isolation.REMOVED.stream()
+                            .map(prefix -> prefix + "*")
+                            .collect(Collectors.toSet())));
         }
-        marks.keySet().stream().filter(name -> name.startsWith(DoubtMarks.PREFIX))
+        marks.keySet().stream()
+                .filter(name -> name.startsWith(DoubtMarks.PREFIX))
                 .forEach(name -> new Marks(cluster()).write(name, marks.get(name)));
         return overridden;
     }
@@ -173,7 +205,8 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
 
     /** Without its license or its repository, a mounted index gets no node. */
     private void awaitMounts(SnapshotNotes notes, RestoreRecord record) {
-        Map<String, Mount> mounts = new TreeMap<>(at.counts().map(Counts::mounts).orElse(notes.mounts()));
+        Map<String, Mount> mounts =
+                new TreeMap<>(at.counts().map(Counts::mounts).orElse(notes.mounts()));
         mounts.keySet().retainAll(record.targets().keySet());
         while (!mounts.isEmpty() && at.spec().mountedIndices() != RestoreSpec.MountedIndices.Skip) {
             List<String> problems = new MountCheck(mounts)
@@ -181,10 +214,13 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             if (problems.isEmpty()) {
                 return;
             }
-            at.waitFor(new Obstacle(SnapshotReason.MountedSnapshotMissing, problems.getFirst()
-                    + ". To do without these indices, remove spec.restoreFrom, and restore the others by hand"));
- requireAwaited();
- RecoveryPause.begin(cluster()); // The nodes can be restarted meanwhile.
+            at.waitFor(
+                    new Obstacle(
+                            SnapshotReason.MountedSnapshotMissing,
+                            problems.getFirst()
+                                    + ". To do without these indices, remove spec.restoreFrom, and restore the others by hand"));
+            requireAwaited();
+            RecoveryPause.begin(cluster()); // The nodes can be restarted meanwhile.
         }
     }
 
@@ -193,8 +229,11 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         if (at.spec().featureStates().contains(SYNONYMS)) {
             restoreState(false, List.of(SYNONYMS));
             List<String> indices = snapshot.indicesByFeature().getOrDefault(SYNONYMS, List.of());
-            while (!new RestoreProgress(cluster().ask(api -> api.systemShardStates(indices)), List.of()).copying().isEmpty()) {
-                at.waitFor(new Obstacle(SnapshotReason.Checking, "restoring the synonyms before the indices that use them"));
+            while (!new RestoreProgress(cluster().ask(api -> api.systemShardStates(indices)), List.of())
+                    .copying()
+                    .isEmpty()) {
+                at.waitFor(new Obstacle(
+                        SnapshotReason.Checking, "restoring the synonyms before the indices that use them"));
             }
         }
     }
@@ -204,7 +243,10 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             return "It is not known which indices were closed: all are open now";
         }
         return Optional.ofNullable(notes.get().license())
-                .filter(any -> facts.features().flatMap(ClusterFeatures::license).orElse("basic").equals("basic"))
+                .filter(any -> facts.features()
+                        .flatMap(ClusterFeatures::license)
+                        .orElse("basic")
+                        .equals("basic"))
                 .map(type -> "The license (" + ShortText.of(type, 20) + ") is in no snapshot: install it again")
                 .orElse(null);
     }

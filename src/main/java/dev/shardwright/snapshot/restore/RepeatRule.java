@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
@@ -83,8 +82,8 @@ record RepeatRule(
         if (own.content() instanceof Stored.Value<RestoreMark>(var mark)) {
             // A recovery that has not succeeded has served no client, and its indices are removed.
             return Optional.of(marked(mark))
-                    .filter(why -> !RestorePolicy.of(restore).isAttempt()
-                            || why.reason() == SnapshotReason.AlreadyRestored);
+                    .filter(why ->
+                            !RestorePolicy.of(restore).isAttempt() || why.reason() == SnapshotReason.AlreadyRestored);
         }
         if (Origin.isCopy(restore) || Origin.isUnknown(restore)) {
             return Optional.of(

@@ -1,14 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.connection.ErrorText;
-import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -70,7 +69,8 @@ record RestoreEvidence(
         Set<String> differing = Stream.concat(comparison.counts().stream(), comparison.samples().differ().stream())
                 .map(Mismatch::index)
                 .collect(Collectors.toSet());
-        boolean isUntouched = spec.rename() != null || RestorePolicy.of(run.resource()).isIsolated();
+        boolean isUntouched =
+                spec.rename() != null || RestorePolicy.of(run.resource()).isIsolated();
         if (comparison.agrees()) {
             read();
         } else if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {

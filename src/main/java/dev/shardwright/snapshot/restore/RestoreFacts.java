@@ -42,7 +42,8 @@ record RestoreFacts(
         List<DataStreamInfo> streams,
         List<AliasInfo> aliases,
         Optional<ClusterCapacity> capacity,
-        Optional<ClusterFeatures> features, Set<String> mounted) {
+        Optional<ClusterFeatures> features,
+        Set<String> mounted) {
     /** The cluster has just answered all other requests, so with these problems it refuses only this one. */
     private static final Set<FailureKind> HIDDEN =
             EnumSet.of(FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN, FailureKind.BLOCKED, FailureKind.UNEXPECTED);
@@ -75,7 +76,8 @@ record RestoreFacts(
                 cluster.ask(DataApi::dataStreams),
                 cluster.ask(DataApi::aliases),
                 cluster.ask(api -> unlessHidden(api.capacity(), place)),
-                cluster.ask(api -> unlessHidden(api.features(), place)), mounted);
+                cluster.ask(api -> unlessHidden(api.features(), place)),
+                mounted);
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.connection.TargetCluster;
@@ -47,7 +46,8 @@ record RestoreMark(
 
     /** Drills and Migrations create many Restores, and each of them only once. */
     static boolean isNeeded(Restore restore) {
-        return RestorePolicy.of(restore).isAttempt() || restore.getMetadata().getOwnerReferences().stream()
+        return RestorePolicy.of(restore).isAttempt()
+                || restore.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
     }
 

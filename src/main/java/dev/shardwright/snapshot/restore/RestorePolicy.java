@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
-import java.time.Duration;
-import dev.shardwright.kubernetes.Labels;
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
-import java.util.Optional;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.snapshot.TestCopies;
+import java.time.Duration;
+import java.util.Optional;
 
 /** All that depends on what a Restore is for. The steps themselves are the same. */
 sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolicy {

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
@@ -10,12 +9,10 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
 import dev.shardwright.snapshot.repository.DoubtMarks;
@@ -25,11 +22,8 @@ import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.NotKnownYetException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.WorkflowRun;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,7 +84,8 @@ record RestorePreparation(
     private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
         RestoreRecord record = result.record();
         RepeatRule rule = EarlierRestore.read(run.resource(), cluster(record.place()), record, facts);
-        RestoreRecord next = policy().request(run.resource(), record).globalState() ? record.withMarks(rule.marks()) : record;
+        RestoreRecord next =
+                policy().request(run.resource(), record).globalState() ? record.withMarks(rule.marks()) : record;
         return rule.refusal().map(report(record.place())::notRepeated).orElseGet(() -> report(record.place())
                 .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
     }

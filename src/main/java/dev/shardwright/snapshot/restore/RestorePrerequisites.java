@@ -59,19 +59,19 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 : references.repositoryStatuses().list(restore.getMetadata().getNamespace()).stream()
                         .filter(repository -> repository.getSpec().clusterRef() != null);
         return repositories
-                .filter(repository -> RestoreSpecCheck.ofRepository(spec, repository).isEmpty())
+                .filter(repository ->
+                        RestoreSpecCheck.ofRepository(spec, repository).isEmpty())
                 .map(repository -> SnapshotLocation.of(repository.getSpec(), Registration.name(repository), null))
                 .toList();
     }
 
     private void checkSnapshot(Optional<Snapshot> snapshot) {
         String name = restore.getSpec().snapshotRef().name();
-        SnapshotStatus status = snapshot.orElseThrow(
-                        () -> new WaitingException(
-                                SnapshotReason.SnapshotMissing,
-                                "there is no Snapshot " + name
-                                        + " in this namespace: create it, or correct the name. For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef."
-                                        + " If this Restore is no longer needed, delete it, also in Git"))
+        SnapshotStatus status = snapshot.orElseThrow(() -> new WaitingException(
+                        SnapshotReason.SnapshotMissing,
+                        "there is no Snapshot " + name
+                                + " in this namespace: create it, or correct the name. For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef."
+                                + " If this Restore is no longer needed, delete it, also in Git"))
                 .getStatus();
         if (status == null || status.finishedAt() == null) {
             throw new WaitingException(SnapshotReason.SnapshotRuns, "Snapshot " + name + " has not finished yet");

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.TreeSet;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.ShardProgress;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +51,10 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     /** The same without the recoveries. It includes the system indices. */
     static RestoreProgress shardsOf(TargetCluster cluster, RestoreRecord record) {
         RestoreProgress others = new RestoreProgress(
-                record.targets().isEmpty() ? List.of() : allOf(cluster.ask(api -> api.shardStates(record.targetNames()))), List.of());
+                record.targets().isEmpty()
+                        ? List.of()
+                        : allOf(cluster.ask(api -> api.shardStates(record.targetNames()))),
+                List.of());
         List<String> system = record.coverage().system();
         if (system.isEmpty()) {
             return others;
@@ -113,7 +116,8 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The same, also while other shards are being restored. */
     Optional<String> firstFailure() {
-        return damage().or(() -> givenUp(why -> true)).map(why -> "Elasticsearch could not restore " + ErrorText.steady(why));
+        return damage().or(() -> givenUp(why -> true))
+                .map(why -> "Elasticsearch could not restore " + ErrorText.steady(why));
     }
 
     /** Such a shard whose error counts against the snapshot. One that no node has tried says nothing about it. */
@@ -157,18 +161,31 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The indices of which Elasticsearch still restores a shard, or will. */
     Set<String> copying() {
-        return indices(copy -> !isActive(copy) && copy.source().isPresent()
-                && (copy.state() == ShardCopy.State.INITIALIZING || copy.unassigned().filter(why -> why.allocation().equals(GIVEN_UP)).isEmpty()));
+        return indices(copy -> !isActive(copy)
+                && copy.source().isPresent()
+                && (copy.state() == ShardCopy.State.INITIALIZING
+                        || copy.unassigned()
+                                .filter(why -> why.allocation().equals(GIVEN_UP))
+                                .isEmpty()));
     }
 
     /** The indices with a shard that no node was allowed to try. While a node is away, that says nothing about their settings. */
     Set<String> refused() {
-        boolean isNodeAway = !indices(copy -> !isActive(copy) && copy.unassigned().filter(why -> why.reason().startsWith("NODE_")).isPresent()).isEmpty();
-        return indices(copy -> !isNodeAway && isGivenUp(copy) && copy.unassigned().orElseThrow().reason().endsWith("_RESTORED"));
+        boolean isNodeAway = !indices(copy -> !isActive(copy)
+                        && copy.unassigned()
+                                .filter(why -> why.reason().startsWith("NODE_"))
+                                .isPresent())
+                .isEmpty();
+        return indices(copy -> !isNodeAway
+                && isGivenUp(copy)
+                && copy.unassigned().orElseThrow().reason().endsWith("_RESTORED"));
     }
 
     private Set<String> indices(Predicate<IndexShards.Copy> withPrimary) {
-        return primaries().filter(p -> withPrimary.test(p.copy())).map(Primary::index).collect(Collectors.toCollection(TreeSet::new));
+        return primaries()
+                .filter(p -> withPrimary.test(p.copy()))
+                .map(Primary::index)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Optional<String> givenUp(Predicate<Unassigned> which) {
@@ -205,14 +222,17 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 .filter(ShardRecovery::primary)
                 .mapToLong(r -> r.bytes().total())
                 .sum();
-        
+
         boolean all = recoveries.stream().filter(ShardRecovery::primary).count()
                 >= primaries().count();
         return total == 0 || !all ? Optional.empty() : Optional.of(new ByteProgress(total, bytesDone()));
     }
 
     long bytesDone() {
-        return recoveries.stream().filter(ShardRecovery::primary).mapToLong(r -> r.bytes().reused() + r.bytes().recovered()).sum();
+        return recoveries.stream()
+                .filter(ShardRecovery::primary)
+                .mapToLong(r -> r.bytes().reused() + r.bytes().recovered())
+                .sum();
     }
 
     private record Primary(String index, IndexShards.Copy copy) {}
@@ -244,8 +264,6 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     private static String describe(Unassigned why) {
         boolean isExplained = !why.details().isEmpty() && !why.details().startsWith(ORIGIN);
-        return isExplained
-                ? why.details()
-                : "it cannot be allocated to any node (" + why.allocation() + ")";
+        return isExplained ? why.details() : "it cannot be allocated to any node (" + why.allocation() + ")";
     }
 }

@@ -1,20 +1,20 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
-import dev.shardwright.connection.ErrorText;
-import dev.shardwright.connection.TargetCluster;
-import dev.shardwright.workflow.WaitingException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,7 +95,8 @@ record RestoreRecord(
 
     /** Whether the restore has created this index, also if its content was restored again since. */
     boolean hasMade(IndexDetails index) {
-        return made.containsKey(index.name()) && made.get(index.name()).is().uuid().equals(index.uuid());
+        return made.containsKey(index.name())
+                && made.get(index.name()).is().uuid().equals(index.uuid());
     }
 
     RestoreRecord with(Coverage other) {
@@ -174,7 +175,8 @@ record RestoreRecord(
         tuning().ifPresent(tuning -> tuning.undo(cluster));
         if (refusal.isPresent()) {
             throw new WaitingException(
-                    ConnectionReason.Refused, "the index settings could not be set back: " + ErrorText.of(refusal.get()));
+                    ConnectionReason.Refused,
+                    "the index settings could not be set back: " + ErrorText.of(refusal.get()));
         }
     }
 

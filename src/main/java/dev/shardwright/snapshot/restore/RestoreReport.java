@@ -1,10 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
@@ -17,7 +16,6 @@ import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
-import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
@@ -146,9 +144,7 @@ final class RestoreReport {
     RestoreStatus copying(RestoreProgress copying, Optional<ClusterTuning> tuning) {
         ShardProgress shards = copying.shardProgress();
         ByteProgress bytes = copying.byteProgress().or(() -> estimate(copying)).orElse(null);
- int percent = Math.max(
-                Optional.ofNullable(before.percent()).orElse(0),
-                Progress.percent(shards, bytes));
+        int percent = Math.max(Optional.ofNullable(before.percent()).orElse(0), Progress.percent(shards, bytes));
         Optional<Duration> elapsed = Timestamps.parse(before.startedAt()).map(start -> Duration.between(start, now));
         String left = elapsed.flatMap(time -> Progress.timeLeft(time, percent)).orElse(null);
         long copied = copying.recoveries().stream()
@@ -172,7 +168,8 @@ final class RestoreReport {
 
     /** The sizes in the repository stand in for those of system indices, and of shards that have not begun. */
     private Optional<ByteProgress> estimate(RestoreProgress copying) {
-        long done = Math.max(copying.bytesDone(), before.bytes() == null ? 0 : before.bytes().done());
+        long done = Math.max(
+                copying.bytesDone(), before.bytes() == null ? 0 : before.bytes().done());
         return Optional.ofNullable(before.preflight())
                 .filter(preflight -> preflight.indices() > 0)
                 .map(Preflight::bytes)
@@ -200,7 +197,9 @@ final class RestoreReport {
                 at(Step.PuttingBack).verification(result),
                 UNKNOWN,
                 SnapshotReason.PuttingBack,
-                RestorePolicy.of(resource).deletesIndices() ? "deleting the restored copies" : "setting the index settings back");
+                RestorePolicy.of(resource).deletesIndices()
+                        ? "deleting the restored copies"
+                        : "setting the index settings back");
     }
 
     /** The documents do not match or could not be compared, and the settings are being set back. */
@@ -218,7 +217,10 @@ final class RestoreReport {
                 .map(start -> Progress.format(Duration.between(start, now)))
                 .orElse(null);
         RestoreStatusBuilder ended = end().duration(duration)
-                .overridden(record.recovery().stream().flatMap(changes -> changes.overridden().stream()).limit(1000).toList());
+                .overridden(record.recovery().stream()
+                        .flatMap(changes -> changes.overridden().stream())
+                        .limit(1000)
+                        .toList());
         if (failed().isPresent()) {
             return with(ended, failed().get());
         }
@@ -280,7 +282,7 @@ final class RestoreReport {
                 + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
                 + (record.targets().isEmpty() ? "" : ": " + ShortList.of(record.targetNames(), LISTED))
                 + record.recovery().map(RecoveryChanges::describe).orElse("")
- + (before.choice() == null ? "" : ". " + before.choice())
+                + (before.choice() == null ? "" : ". " + before.choice())
                 + (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
                 + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
                 + (coverage.lifecycles().isEmpty()

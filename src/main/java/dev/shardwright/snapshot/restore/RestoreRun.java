@@ -1,27 +1,35 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
+import dev.shardwright.snapshot.steps.Progress;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.workflow.WorkflowRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import dev.shardwright.snapshot.steps.Progress;
-import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.api.snapshot.RestoreStatus;
 import java.util.Set;
-import dev.shardwright.connection.TargetCluster;
-import dev.shardwright.connection.TargetClusters;
 import java.util.function.UnaryOperator;
-import dev.shardwright.workflow.WorkflowRun;
 
 /** A Restore in its cluster. */
-record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetCluster cluster, SnapshotLocation place) {
+record RestoreRun(
+        WorkflowRun<Restore, RestoreStatus> run,
+        RestoreReferences references,
+        TargetCluster cluster,
+        SnapshotLocation place) {
     static RestoreRun of(
-            WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters, SnapshotLocation place) {
-        return new RestoreRun(run, references, clusters.at(() -> references.cluster(run.resource(), place), run::check), place);
+            WorkflowRun<Restore, RestoreStatus> run,
+            RestoreReferences references,
+            TargetClusters clusters,
+            SnapshotLocation place) {
+        return new RestoreRun(
+                run, references, clusters.at(() -> references.cluster(run.resource(), place), run::check), place);
     }
 
     Restore restore() {
@@ -59,8 +67,13 @@ record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences ref
 
         Checked with(UnaryOperator<CoverageBuilder> change) {
             RestoreRecord record = result.record();
-            return new Checked(facts, new PreflightCheck.Result(
-                    result.preflight(), result.obstacles(), record.with(change.apply(record.coverage().toBuilder()).build())));
+            return new Checked(
+                    facts,
+                    new PreflightCheck.Result(
+                            result.preflight(),
+                            result.obstacles(),
+                            record.with(
+                                    change.apply(record.coverage().toBuilder()).build())));
         }
 
         boolean hasPassed() {
@@ -71,15 +84,24 @@ record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences ref
     /** @param mounted the indices that are known to be mounted without the counts */
     Checked check(Set<String> mounted) {
         RestoreFacts facts = RestoreFacts.of(cluster, place, mounted);
-        return new Checked(facts, PreflightCheck.of(
-                spec(), place, facts, counts(), () -> references.pods(restore(), place), MountCheck.Repositories.of(cluster)));
+        return new Checked(
+                facts,
+                PreflightCheck.of(
+                        spec(),
+                        place,
+                        facts,
+                        counts(),
+                        () -> references.pods(restore(), place),
+                        MountCheck.Repositories.of(cluster)));
     }
 
     /** The only node that may hold an index can be restarted during the check. */
     Checked checkWithAllNodes() {
         Instant end = run.now().plus(RestorePolicy.NODE_RETURNS);
         Checked checked = check(Set.of());
-        while (checked.result().lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
+        while (checked.result().lacksOnlyNodes()
+                && !spec().dryRun()
+                && run.now().isBefore(end)) {
             waitFor(checked.result().obstacles().getFirst());
             checked = check(Set.of());
         }
@@ -90,7 +112,8 @@ record RestoreRun(WorkflowRun<Restore, RestoreStatus> run, RestoreReferences ref
     boolean awaitNodes() {
         boolean wasAway = references.lacksNodes(restore());
         while (references.lacksNodes(restore())) {
-            waitFor(new Obstacle(SnapshotReason.ShardsMissing, "a node is away: the recovery continues when all have joined"));
+            waitFor(new Obstacle(
+                    SnapshotReason.ShardsMissing, "a node is away: the recovery continues when all have joined"));
         }
         return wasAway;
     }

@@ -240,8 +240,10 @@ final class RestoreSelection {
     }
 
     private boolean isMounted(String index) {
-        return facts.mounted().contains(index) || counts.map(c -> c.indices().get(index)).flatMap(IndexCount::mount)
-                .isPresent();
+        return facts.mounted().contains(index)
+                || counts.map(c -> c.indices().get(index))
+                        .flatMap(IndexCount::mount)
+                        .isPresent();
     }
 
     /** Whether spec.indices selects nothing. */

@@ -1,20 +1,16 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
-import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
-import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.verification.MemberNames;
 import dev.shardwright.workflow.FailedException;
@@ -24,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Starts a restore in Elasticsearch once. Only the cluster shows whether it has started. */

@@ -8,7 +8,6 @@ import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.index.IndexApi.Documents;
-import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;

@@ -1,31 +1,18 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.api.snapshot.VerificationResult;
-import dev.shardwright.connection.ErrorText;
-import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
-import dev.shardwright.elasticsearch.answer.ErrorResponse;
-import dev.shardwright.elasticsearch.answer.Outcome;
-import dev.shardwright.elasticsearch.cluster.IndexShards;
-import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.kubernetes.Origin;
-import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.snapshot.TestCopies;
-import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.OwnObjects;
-import dev.shardwright.snapshot.steps.Progress;
-import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -87,9 +74,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             }
         } catch (FailedException e) {
             run.write(report(record).failing(e.reason(), e.getMessage()));
- record = record();
- }
- at(record).policy().finish(at(record), record, !report(record).hasFailed());
+            record = record();
+        }
+        at(record).policy().finish(at(record), record, !report(record).hasFailed());
         RestoreStatus ended = report(record).ended(record, at(record).counts());
         RestoreMark.ended(spec(), ended)
                 .forNextAttempt(run.resource(), record)
@@ -129,8 +116,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     private RestoreRecord waitForShards(RestoreRecord recorded) {
- RestoreRecord record = recorded;
- RestoreRun at = at(record);
+        RestoreRecord record = recorded;
+        RestoreRun at = at(record);
         if (record.made() == null) {
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
@@ -143,7 +130,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             }
         });
         RestoreMark.running(status(), record).write(run.resource(), at.cluster());
- RestoreProgress progress;
+        RestoreProgress progress;
         do {
             record = at.policy().adjust(at, record);
             progress = copy(record);
@@ -205,12 +192,17 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         if (damage.isPresent() && !isDamageRecorded) {
             // No test copy can read a system index, and so end the doubt about one that has only waited.
             Set<String> suspects = new TreeSet<>(progress.unfinished());
-            record.coverage().system().stream().filter(progress.copying()::contains).forEach(suspects::remove);
+            record.coverage().system().stream()
+                    .filter(progress.copying()::contains)
+                    .forEach(suspects::remove);
             evidence(record).unreadable(suspects, damage.get());
             isDamageRecorded = true;
         }
-        nodeMissingSince = progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();
-        Optional<String> failure = at(record).policy().failure(progress, record, Duration.between(nodeMissingSince.orElse(run.now()), run.now()));
+        nodeMissingSince =
+                progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();
+        Optional<String> failure = at(record)
+                .policy()
+                .failure(progress, record, Duration.between(nodeMissingSince.orElse(run.now()), run.now()));
         if (failure.isPresent()) {
             throw new FailedException(SnapshotReason.RestoreFailed, failure.get());
         }

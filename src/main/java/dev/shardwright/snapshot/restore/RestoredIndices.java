@@ -1,20 +1,20 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.stream.Stream;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import dev.shardwright.connection.TargetCluster;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests about indices that a Restore has created. A snapshot keeps their blocks. */
 record RestoredIndices(TargetCluster cluster) {
@@ -24,7 +24,9 @@ record RestoredIndices(TargetCluster cluster) {
 
     /** The blocks of an index that keep it from being counted, closed or deleted, in the order in which they can be lifted. */
     static List<String> blocks(IndexDetails index) {
-        return Stream.of(METADATA, READ_ONLY, "index.blocks.read").filter(block -> "true".equals(index.settings().get(block))).toList();
+        return Stream.of(METADATA, READ_ONLY, "index.blocks.read")
+                .filter(block -> "true".equals(index.settings().get(block)))
+                .toList();
     }
 
     /** Those of these indices that exist. */
@@ -43,13 +45,18 @@ record RestoredIndices(TargetCluster cluster) {
 
     void unblock(IndexDetails index) {
         blocks(index)
-                .forEach(block -> cluster.require(api -> api.putSettings(index.name(), block.equals(READ_ONLY) && needsWriteBlock(index) ? Map.of(block, Optional.empty(), WRITE, Optional.of("true")) : Map.of(block, Optional.empty()))));
+                .forEach(block -> cluster.require(api -> api.putSettings(
+                        index.name(),
+                        block.equals(READ_ONLY) && needsWriteBlock(index)
+                                ? Map.of(block, Optional.empty(), WRITE, Optional.of("true"))
+                                : Map.of(block, Optional.empty()))));
     }
 
     /** Deletes the indices, the last first, and the data streams that have no others. Members of other data streams stay. */
     void delete(List<IndexDetails> indices) {
         indices.forEach(this::unblock);
-        NavigableSet<String> names = indices.stream().map(IndexDetails::name).collect(Collectors.toCollection(TreeSet::new));
+        NavigableSet<String> names =
+                indices.stream().map(IndexDetails::name).collect(Collectors.toCollection(TreeSet::new));
         for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
             if (!stream.all().isEmpty() && names.containsAll(stream.all())) {
                 cluster.require(api -> api.deleteDataStream(stream.name()));

@@ -1,12 +1,12 @@
 package dev.shardwright.snapshot.restore;
 
-import java.time.Duration;
-import dev.shardwright.connection.ErrorText;
-import java.util.Map;
-import dev.shardwright.elasticsearch.snapshot.NewRestore;
-import java.util.Optional;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.ShortList;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
 /** The {@link TestCopies} of proofs and scratch drills share a cluster with clients. They are always deleted. */
 record TestCopyPolicy() implements RestorePolicy {
@@ -16,23 +16,29 @@ record TestCopyPolicy() implements RestorePolicy {
         if (!checked.hasPassed()) {
             return checked;
         }
-        Map<String, Long> sizes = at.cluster().require(api -> api.indexSizes(at.place().repository(), at.place().snapshot()));
-        return checked.with(CopyRoomRule.obstacle(checked.result().record().targets().keySet(), sizes, checked.facts(), at.counts())
-                .stream()
-                .toList());
+        Map<String, Long> sizes = at.cluster()
+                .require(api ->
+                        api.indexSizes(at.place().repository(), at.place().snapshot()));
+        return checked.with(
+                CopyRoomRule.obstacle(checked.result().record().targets().keySet(), sizes, checked.facts(), at.counts())
+                        .stream()
+                        .toList());
     }
 
     @Override
     public NewRestore request(Restore restore, RestoreRecord record) {
-        return RestorePolicy.super.request(restore, record).asTestCopy(restore.getMetadata().getUid());
+        return RestorePolicy.super
+                .request(restore, record)
+                .asTestCopy(restore.getMetadata().getUid());
     }
 
     /** A failed shard makes the cluster red, so a test does not wait for the others. */
     @Override
     public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         return progress.firstFailure().or(() -> progress.setback()
-                .map(why -> "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
-                        + " snapshot: " + ErrorText.steady(why)));
+                .map(why ->
+                        "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
+                                + " snapshot: " + ErrorText.steady(why)));
     }
 
     /** The copies have a mark from their creation, so none is missed. */

@@ -62,9 +62,7 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
         return blocker.isPresent()
                 ? new DrillRule(times.skipped(name, due, blocker.get()), Optional.empty())
                 : new DrillRule(
-                        times,
-                        view.runForDrill()
-                                .map(run -> new Change.Create(DrillRun.create(view, run, due))));
+                        times, view.runForDrill().map(run -> new Change.Create(DrillRun.create(view, run, due))));
     }
 
     private static Optional<String> blocker(ScheduleView view, String name, boolean isOpen) {

@@ -97,7 +97,8 @@ record DrillRun(Restore restore, Instant due) {
     /** Whether a temporary object is of this drill, and not of another one of the schedule. */
     boolean hasCreated(SnapshotSchedule schedule, HasMetadata object) {
         return Ownership.by(schedule, object)
-                && Run.dueTime(schedule.getMetadata().getName(), object.getMetadata()).equals(Optional.of(due));
+                && Run.dueTime(schedule.getMetadata().getName(), object.getMetadata())
+                        .equals(Optional.of(due));
     }
 
     String name() {
@@ -120,7 +121,8 @@ record DrillRun(Restore restore, Instant due) {
 
     /** Whether it may have changed the cluster. */
     boolean hasStarted() {
-        return status().filter(s -> s.startedAt() != null || s.step() == RestoreStatus.Step.Restoring).isPresent();
+        return status().filter(s -> s.startedAt() != null || s.step() == RestoreStatus.Step.Restoring)
+                .isPresent();
     }
 
     Optional<Instant> endedAt() {
@@ -175,9 +177,13 @@ record DrillRun(Restore restore, Instant due) {
     static Restore create(ScheduleView view, Run run, Instant due) {
         Restore restore = create(view.schedule(), run.name(), due);
         Drill drill = view.schedule().getSpec().drill();
-        if (drill.throwAwayCluster() != null && view.schedule().getSpec().template().spec().includeGlobalState()
-                && (drill.indices().isEmpty() || Set.copyOf(drill.indices()).equals(Set.copyOf(RestoreSpec.EVERYTHING)))) {
-            restore.getMetadata().getAnnotations().put(Restore.OF_RECOVERY_POINT, String.valueOf(view.isRecoveryPoint(run)));
+        if (drill.throwAwayCluster() != null
+                && view.schedule().getSpec().template().spec().includeGlobalState()
+                && (drill.indices().isEmpty()
+                        || Set.copyOf(drill.indices()).equals(Set.copyOf(RestoreSpec.EVERYTHING)))) {
+            restore.getMetadata()
+                    .getAnnotations()
+                    .put(Restore.OF_RECOVERY_POINT, String.valueOf(view.isRecoveryPoint(run)));
         }
         return restore;
     }

@@ -1,36 +1,36 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.ConditionType;
-import java.util.Comparator;
-import io.fabric8.kubernetes.api.model.Condition;
-import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.api.ConnectionReason;
-import java.time.Duration;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Instant;
-import dev.shardwright.kubernetes.Labels;
-import java.util.List;
-import java.util.Optional;
-import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RepositoryRef;
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.ProvenRecovery;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.kubernetes.status.StalledRule;
-import java.util.stream.Stream;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
-import dev.shardwright.api.snapshot.RestoreStatus.Step;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.steps.Progress;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Follows a drill whose temporary cluster gets its data by spec.restoreFrom. The Restore of such a drill restores nothing.
@@ -72,22 +72,24 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     Optional<ProvenRecovery> proof() {
         return attemptIn(RecoveryStatus.State.Restored)
                 .filter(attempt -> DrillRun.isVerified(attempt) && isOfRecoveryPoint())
-                .flatMap(attempt -> servesSince().map(end -> new ProvenRecovery(
-                        drill.name(),
-                        Timestamps.text(end),
-                        Progress.format(until(end)),
-                        until(end).toSeconds(),
-                        Labels.annotation(attempt, Labels.LEFT_OUT_FEATURES)
-                                .map(features -> List.of(features.split(",", -1)))
-                                .orElse(List.of()),
-                        recovery().orElseThrow().message())));
+                .flatMap(attempt -> servesSince()
+                        .map(end -> new ProvenRecovery(
+                                drill.name(),
+                                Timestamps.text(end),
+                                Progress.format(until(end)),
+                                until(end).toSeconds(),
+                                Labels.annotation(attempt, Labels.LEFT_OUT_FEATURES)
+                                        .map(features -> List.of(features.split(",", -1)))
+                                        .orElse(List.of()),
+                                recovery().orElseThrow().message())));
     }
 
     /** Since when the cluster exists and copies nothing; empty while it does, and when it has a result. */
     Optional<Instant> idleSince() {
         Optional<Restore> running = attempts().filter(Restore::runs).findFirst();
         if (running.isPresent()) {
-            return Conditions.find(running.get(), ConditionType.Stalled.name()).flatMap(stalled -> Timestamps.parse(stalled.getLastTransitionTime()));
+            return Conditions.find(running.get(), ConditionType.Stalled.name())
+                    .flatMap(stalled -> Timestamps.parse(stalled.getLastTransitionTime()));
         }
         if (success().isPresent() || lastFailure().isPresent()) {
             return Optional.empty();
@@ -112,16 +114,25 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
                             : Optional.empty();
         }
         return success()
-                .or(() -> lastFailure().map(attempt -> ended(attempt, now, outcome(attempt).getMessage())))
+                .or(() -> lastFailure()
+                        .map(attempt -> ended(attempt, now, outcome(attempt).getMessage())))
                 .or(() -> lacksSnapshot()
-                        ? failed(now, SnapshotReason.SnapshotMissing, "the temporary cluster finds no readable snapshot "
-                                + run().flatMap(Run::nameInRepository).orElse(drill.snapshot()) + " in the repository")
+                        ? failed(
+                                now,
+                                SnapshotReason.SnapshotMissing,
+                                "the temporary cluster finds no readable snapshot "
+                                        + run().flatMap(Run::nameInRepository).orElse(drill.snapshot())
+                                        + " in the repository")
                         : Optional.empty());
     }
 
     private Optional<RestoreStatus> success() {
-        return attemptIn(RecoveryStatus.State.Restored).flatMap(attempt -> servesSince().map(end -> ended(
-                attempt, end, (isOfRecoveryPoint() ? "" : OTHER_CHOICE) + recovery().orElseThrow().message())));
+        return attemptIn(RecoveryStatus.State.Restored).flatMap(attempt -> servesSince()
+                .map(end -> ended(
+                        attempt,
+                        end,
+                        (isOfRecoveryPoint() ? "" : OTHER_CHOICE)
+                                + recovery().orElseThrow().message())));
     }
 
     /** A recovery that waits names an attempt only if no other follows. */
@@ -142,12 +153,14 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     /** It has no startedAt, which would say that this Restore has changes to set back. */
     private Optional<RestoreStatus> progress(Instant now) {
         boolean hasStarted = drill.hasStarted() || attempts().findAny().isPresent();
-        return cluster().filter(any -> TemporaryCluster.repository(view).isPresent()).map(any -> with(
-                RestoreStatusBuilder.builder().step(hasStarted ? Step.Restoring : Step.Waiting),
-                now,
-                "Unknown",
-                ConnectionReason.ClusterRestoring,
-                "ElasticCluster " + place() + " recovers from the snapshot, and shows the progress"));
+        return cluster()
+                .filter(any -> TemporaryCluster.repository(view).isPresent())
+                .map(any -> with(
+                        RestoreStatusBuilder.builder().step(hasStarted ? Step.Restoring : Step.Waiting),
+                        now,
+                        "Unknown",
+                        ConnectionReason.ClusterRestoring,
+                        "ElasticCluster " + place() + " recovers from the snapshot, and shows the progress"));
     }
 
     private RestoreStatus ended(Restore attempt, Instant end, String message) {
@@ -160,11 +173,13 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     }
 
     private Optional<RestoreStatus> failed(Instant now, Reason reason, String message) {
-        RestoreStatusBuilder status = RestoreStatusBuilder.builder().step(Step.Ended).finishedAt(Timestamps.text(now));
+        RestoreStatusBuilder status =
+                RestoreStatusBuilder.builder().step(Step.Ended).finishedAt(Timestamps.text(now));
         return Optional.of(with(status, now, "False", reason, message));
     }
 
-    private RestoreStatus with(RestoreStatusBuilder status, Instant at, String succeeded, Reason reason, String message) {
+    private RestoreStatus with(
+            RestoreStatusBuilder status, Instant at, String succeeded, Reason reason, String message) {
         Restore restore = drill.restore();
         return status.observedGeneration(restore.getMetadata().getGeneration())
                 .cluster(place())
@@ -186,7 +201,8 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     private Optional<Restore> attemptIn(RecoveryStatus.State state) {
         return recovery()
                 .filter(recovery -> recovery.state() == state)
-                .flatMap(recovery -> ScheduleView.named(recovery.restore(), attempts().toList()))
+                .flatMap(recovery ->
+                        ScheduleView.named(recovery.restore(), attempts().toList()))
                 .filter(Restore::hasFinished);
     }
 
@@ -201,7 +217,8 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     }
 
     private Optional<Instant> created() {
-        return cluster().flatMap(cluster -> Timestamps.parse(cluster.getMetadata().getCreationTimestamp()));
+        return cluster()
+                .flatMap(cluster -> Timestamps.parse(cluster.getMetadata().getCreationTimestamp()));
     }
 
     private Optional<Instant> servesSince() {
@@ -226,7 +243,9 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     }
 
     private Optional<Run> run() {
-        return view.runs().stream().filter(run -> run.name().equals(drill.snapshot())).findFirst();
+        return view.runs().stream()
+                .filter(run -> run.name().equals(drill.snapshot()))
+                .findFirst();
     }
 
     private String place() {

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -8,6 +7,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.cache.CacheIndex;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.fabric8.kubernetes.api.model.HasMetadata;

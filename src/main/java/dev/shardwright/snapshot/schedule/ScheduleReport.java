@@ -47,8 +47,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         Optional<ScheduledRun> failure = newer(
                 view.runs().stream().filter(Run::isBad).findFirst().map(ScheduleReport::entry),
                 before.map(SnapshotScheduleStatus::lastFailure));
-        Optional<ScheduledRun> proof =
-                newer(ended(drill -> DrillRun.isVerified(drill.restore())), before.map(SnapshotScheduleStatus::lastProof));
+        Optional<ScheduledRun> proof = newer(
+                ended(drill -> DrillRun.isVerified(drill.restore())), before.map(SnapshotScheduleStatus::lastProof));
         int inDoubt = (int) view.runs().stream()
                 .filter(run -> run.isGood() && view.trust(run).isInDoubt())
                 .count();

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.EarlierSnapshots;

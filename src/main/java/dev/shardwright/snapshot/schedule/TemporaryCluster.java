@@ -1,16 +1,15 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.ElasticClusterSpecBuilder;
-import dev.shardwright.kubernetes.Labels;
-import java.util.stream.Stream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.SameStorageAccess;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.Quantities;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Plans the temporary cluster of a drill and its repository. They are needed while the Restore is in progress. The
@@ -100,8 +100,11 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
     static Optional<Unprepared> unprepared(ScheduleView view) {
         Optional<RecoveryDrillRule> recovery = RecoveryDrillRule.of(view);
         if (recovery.isPresent()) {
-            String why = "the recovery of the temporary cluster did not go on within an hour: " + recovery.get().waitsFor();
-            return recovery.get().idleSince().map(start -> Unprepared.since(start, recovery.get().drill(), why));
+            String why = "the recovery of the temporary cluster did not go on within an hour: "
+                    + recovery.get().waitsFor();
+            return recovery.get()
+                    .idleSince()
+                    .map(start -> Unprepared.since(start, recovery.get().drill(), why));
         }
         Optional<SnapshotRepository> repository =
                 repository(view).filter(r -> DrillRun.isCreatedBy(view.schedule(), r));
@@ -198,7 +201,9 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                 TemporaryRepository.of(view).otherAzureClients()));
         RecoveryDrillRule.of(view).flatMap(RecoveryDrillRule::restoreFrom).ifPresent(from -> {
             cluster.getMetadata().getAnnotations().put(Labels.ISOLATED, "true");
-            cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec()).restoreFrom(from).build());
+            cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
+                    .restoreFrom(from)
+                    .build());
         });
         return cluster;
     }

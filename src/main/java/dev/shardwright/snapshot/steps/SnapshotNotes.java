@@ -1,20 +1,20 @@
 package dev.shardwright.snapshot.steps;
 
-import dev.shardwright.snapshot.verification.BoundedJson;
-import java.util.Collections;
-import dev.shardwright.api.Copies;
-import dev.shardwright.kubernetes.Digest;
-import dev.shardwright.elasticsearch.index.IndexDetails;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import java.util.Map;
+import dev.shardwright.api.Copies;
+import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.verification.BoundedJson;
 import dev.shardwright.snapshot.verification.Mount;
-import java.util.Optional;
 import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.shardwright.snapshot.SnapshotMetadata;
 import java.nio.charset.StandardCharsets;
-import dev.shardwright.connection.TargetCluster;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -44,7 +44,11 @@ public record SnapshotNotes(List<String> closed, Map<String, Mount> mounts, Stri
         Map<String, Mount> mounts = new TreeMap<>();
         indices.forEach(index -> Mount.of(index).ifPresent(mount -> mounts.put(index.name(), mount)));
         return new SnapshotNotes(
-                indices.stream().filter(index -> !index.open()).map(IndexDetails::name).sorted().toList(),
+                indices.stream()
+                        .filter(index -> !index.open())
+                        .map(IndexDetails::name)
+                        .sorted()
+                        .toList(),
                 mounts,
                 license.filter(type -> !type.equals("basic")).orElse(null));
     }
@@ -72,7 +76,11 @@ public record SnapshotNotes(List<String> closed, Map<String, Mount> mounts, Stri
     /** The notes of a snapshot; empty if it had some that cannot be read. */
     public static Optional<SnapshotNotes> in(Map<String, String> metadata, Map<String, String> marks) {
         String value = metadata.getOrDefault(SnapshotMetadata.NOTES, "{}");
-        String text = Optional.ofNullable(marks.get(MARK)).filter(mark -> Digest.shortOf(mark).equals(value)).orElse(value);
-        return new BoundedJson(BoundedJson.Limit.MARK).read(text, SnapshotNotes.class).known();
+        String text = Optional.ofNullable(marks.get(MARK))
+                .filter(mark -> Digest.shortOf(mark).equals(value))
+                .orElse(value);
+        return new BoundedJson(BoundedJson.Limit.MARK)
+                .read(text, SnapshotNotes.class)
+                .known();
     }
 }

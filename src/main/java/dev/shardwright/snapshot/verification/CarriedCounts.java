@@ -83,7 +83,9 @@ public final class CarriedCounts {
                         names.stream().mapToLong(CarriedCounts::hash).sum() & HASH_MASK,
                         names.size(),
                         members.stream().mapToLong(IndexCount::before).sum(),
-                        members.stream().mapToLong(IndexCount::countedOperations).sum())
+                        members.stream()
+                                .mapToLong(IndexCount::countedOperations)
+                                .sum())
                 .mapToObj(number -> Long.toString(number, RADIX))
                 .collect(joining("."));
     }

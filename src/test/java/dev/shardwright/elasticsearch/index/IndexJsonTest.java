@@ -27,7 +27,8 @@ class IndexJsonTest {
         String answer = """
                 {"_shards": {"total": 2, "successful": 2, "failed": 0}, "indices": {"a": {"uuid": "u", "shards": {"0": [
                   {"routing": {"primary": false}%s}, {"routing": {"primary": true}%s}]}}}}
-                """.formatted(replica == null ? "" : numbers.formatted(replica, -2), numbers.formatted(primary, global));
+                """.formatted(
+                        replica == null ? "" : numbers.formatted(replica, -2), numbers.formatted(primary, global));
 
         assertThat(StrictJson.of(IndexJson.Operations.class)
                         .read(new ByteArrayInputStream(answer.getBytes(UTF_8)))

@@ -172,7 +172,8 @@ class RecoveryRuleTest {
     @Test
     void recoveryOfADrillIsIsolatedAlsoIfItsClusterHasLostItsOwner() {
         cluster.getMetadata().setAnnotations(Map.of(Labels.ISOLATED, "true"));
-        Restore restore = next(repository(true, "ClusterRestoring", FOUND)).create().orElseThrow();
+        Restore restore =
+                next(repository(true, "ClusterRestoring", FOUND)).create().orElseThrow();
         assertThat(Labels.isTrue(restore, Labels.ISOLATED)).isTrue();
         assertThat(restore.getSpec().mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
     }
@@ -225,7 +226,8 @@ class RecoveryRuleTest {
         SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
         end(next(repository), "True", "Verified");
         Restore restore = restores.getFirst();
-        restore.setStatus(restore.getStatus().toBuilder().overridden(List.of("a", "b")).build());
+        restore.setStatus(
+                restore.getStatus().toBuilder().overridden(List.of("a", "b")).build());
         assertThat(next(repository).status().message()).contains("settings (2): kubectl -n ns describe esrestore es-");
     }
 
@@ -263,21 +265,32 @@ class RecoveryRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'snapshot: old', old, 1", "'includeSecurity: false', new, 1", "'ifNone: Wait', new, 0", "'', newer, 0"})
+    @CsvSource({"'snapshot: old', old, 1", "'includeSecurity: false', new, 1", "'ifNone: Wait', new, 0", "'', newer, 0"
+    })
     void editEndsARunningAttemptOnlyIfItAsksForOtherData(String field, String snapshot, int deleted) {
-        restores.add(Serialization.clone(next(repository(false, "ClusterRestoring", FOUND)).create().orElseThrow()));
+        restores.add(Serialization.clone(
+                next(repository(false, "ClusterRestoring", FOUND)).create().orElseThrow()));
         cluster = cluster(field);
         SnapshotRepository read = repository(false, "ClusterRestoring", FOUND.replace("new", snapshot));
 
-        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(read), restores).obsolete()).hasSize(deleted);
+        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(read), restores).obsolete())
+                .hasSize(deleted);
     }
 
     @ParameterizedTest
-    @CsvSource({"IndexConflict, x, true", "IndexOriginUnknown, x, true", "IndexConflict, , false", "NoMatchingNode, x, false"})
+    @CsvSource({
+        "IndexConflict, x, true",
+        "IndexOriginUnknown, x, true",
+        "IndexConflict, , false",
+        "NoMatchingNode, x, false"
+    })
     void conflictIsTriedAgainOnlyIfItCameAfterTheCheck(String reason, String startedAt, boolean isRepeated) {
         SnapshotRepository read = repository(false, "ClusterRestoring", FOUND);
         end(next(read), "False", reason);
-        restores.getFirst().setStatus(restores.getFirst().getStatus().toBuilder().startedAt(startedAt).build());
+        restores.getFirst()
+                .setStatus(restores.getFirst().getStatus().toBuilder()
+                        .startedAt(startedAt)
+                        .build());
 
         assertThat(next(read).create().isPresent()).isEqualTo(isRepeated);
     }

@@ -111,7 +111,9 @@ public final class RecoveryNamespace extends NoKubernetes implements RepositoryS
         if (kills("before " + receiver + " " + operator.request)) {
             return RequestOutcome.KilledBefore;
         }
-        return kills("after " + receiver + " " + operator.request) ? RequestOutcome.KilledAfter : RequestOutcome.Answered;
+        return kills("after " + receiver + " " + operator.request)
+                ? RequestOutcome.KilledAfter
+                : RequestOutcome.Answered;
     }
 
     private boolean kills(String moment) {
@@ -138,7 +140,8 @@ public final class RecoveryNamespace extends NoKubernetes implements RepositoryS
                 steps.executor(),
                 result -> backups.follow(result, list(SimResource.NAMESPACE)),
                 (cluster, result, mode) -> {
-                    Optional<Entry> next = Optional.of(new Entry(result.plan().bootstrap().uuid(), result.recovery()));
+                    Optional<Entry> next =
+                            Optional.of(new Entry(result.plan().bootstrap().uuid(), result.recovery()));
                     if (!next.equals(directory)) {
                         directory = next;
                         repositories.forEach(Repository::wake);
@@ -156,7 +159,8 @@ public final class RecoveryNamespace extends NoKubernetes implements RepositoryS
     }
 
     @Override
-    public <T extends HasMetadata> T patchMetadata(T object, Map<String, String> labels, Map<String, String> annotations) {
+    public <T extends HasMetadata> T patchMetadata(
+            T object, Map<String, String> labels, Map<String, String> annotations) {
         return world.kubernetes().patchMetadata(object, labels, annotations);
     }
 

@@ -33,11 +33,13 @@ class RecoverySimulationTest {
     @ParameterizedTest
     @EnumSource
     void userCanStopLifecyclesAfterwards(Plot plot) {
-        assertThat(new RecoveryStory(plot, 0).simulate().startsStoppedLifecycles()).isFalse();
+        assertThat(new RecoveryStory(plot, 0).simulate().startsStoppedLifecycles())
+                .isFalse();
     }
 
     @Test
     void noControllerWaitsForATimer() {
-        assertThat(new RecoveryStory(Plot.Undisturbed, 0).simulate().handOvers()).isLessThan(Duration.ofSeconds(1));
+        assertThat(new RecoveryStory(Plot.Undisturbed, 0).simulate().handOvers())
+                .isLessThan(Duration.ofSeconds(1));
     }
 }

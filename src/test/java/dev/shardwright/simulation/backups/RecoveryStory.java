@@ -117,15 +117,20 @@ final class RecoveryStory {
     private void step() {
         check();
         boolean isCopying = data.indices.values().stream().anyMatch(index -> !index.allShardsStarted());
-        hasFailed |= !hasTurned && namespace.attempts.stream()
-                .anyMatch(attempt -> attempt.resource.hasFinished() && !Conditions.isTrue(attempt.resource, "Succeeded"));
+        hasFailed |= !hasTurned
+                && namespace.attempts.stream()
+                        .anyMatch(attempt ->
+                                attempt.resource.hasFinished() && !Conditions.isTrue(attempt.resource, "Succeeded"));
         if (!hasTurned && (plot.failsOnce ? hasFailed : isCopying)) {
             hasTurned = true;
             turn();
         }
         if (plot.failsOnce && !hasFailed && data.indices.containsKey("orders")) {
             // An interrupted attempt is repeated, and one with a corrupt file is not.
-            data.indices.get("orders").shards.set(0, plot == Plot.FirstAttemptFails ? FakeIndex.Shard.LOST : FakeIndex.Shard.ALLOCATION_FAILED);
+            data.indices
+                    .get("orders")
+                    .shards
+                    .set(0, plot == Plot.FirstAttemptFails ? FakeIndex.Shard.LOST : FakeIndex.Shard.ALLOCATION_FAILED);
         }
         if (!hasTurned || plot.end == State.Restored) {
             data.copyShards();
@@ -211,7 +216,8 @@ final class RecoveryStory {
                 && world.resource().condition("Ready", "True").isPresent()
                 && world.store().list(PersistentVolumeClaim.class).stream().noneMatch(AwaitedData::isMarked)
                 && namespace.repositories.stream()
-                        .allMatch(repository -> repository.ready().getReason().equals(mayWrite() ? "Verified" : "SecondWriter"));
+                        .allMatch(repository ->
+                                repository.ready().getReason().equals(mayWrite() ? "Verified" : "SecondWriter"));
     }
 
     private Optional<RecoveryStatus> status() {
@@ -221,7 +227,12 @@ final class RecoveryStory {
     private void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new AssertionError("%s: %s, killed at moment %d (%s), %s"
-                    .formatted(otherwise, plot, killAt, killAt > 0 && killAt <= moments.size() ? moments.get(killAt - 1) : "none", status()));
+                    .formatted(
+                            otherwise,
+                            plot,
+                            killAt,
+                            killAt > 0 && killAt <= moments.size() ? moments.get(killAt - 1) : "none",
+                            status()));
         }
     }
 }

@@ -1,18 +1,19 @@
 package dev.shardwright.snapshot.backup;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.steps.SnapshotNotes;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A snapshot says which of its indices were closed. */
 class SnapshotNotesTest {

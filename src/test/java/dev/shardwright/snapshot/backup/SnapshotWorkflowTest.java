@@ -91,7 +91,8 @@ class SnapshotWorkflowTest {
         @Override
         public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
             return Outcome.map(super.operations(names), all -> {
-                all.replaceAll((name, of) -> new IndexOperations(of.uuid(), of.primaries(), of.operations(), world.lag));
+                all.replaceAll(
+                        (name, of) -> new IndexOperations(of.uuid(), of.primaries(), of.operations(), world.lag));
                 return all;
             });
         }

@@ -1,18 +1,19 @@
 package dev.shardwright.snapshot.repository;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.snapshot.Doubt;
-import dev.shardwright.trust.DoubtRule;
-import java.time.Instant;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.trust.DoubtRule;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Set;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The repository of a drill has no UUID while its cluster recovers. */
 class EvidenceTest implements RepositoryStatuses {
@@ -55,7 +56,8 @@ class EvidenceTest implements RepositoryStatuses {
 
     private List<SnapshotRepository> inDoubt() {
         return list("").stream()
-                .filter(repository -> Doubt.in(repository).filter(Doubt::hasUnreadData).isPresent())
+                .filter(repository ->
+                        Doubt.in(repository).filter(Doubt::hasUnreadData).isPresent())
                 .toList();
     }
 

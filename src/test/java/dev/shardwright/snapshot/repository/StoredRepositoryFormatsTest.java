@@ -54,7 +54,8 @@ class StoredRepositoryFormatsTest {
 
     @Test
     void doubtBecauseOfAnUnreadableMark() {
-        assertThat(StoredSamples.read("doubt.unreadableMark", Doubt.class).evidence()).isEmpty();
+        assertThat(StoredSamples.read("doubt.unreadableMark", Doubt.class).evidence())
+                .isEmpty();
     }
 
     @Test

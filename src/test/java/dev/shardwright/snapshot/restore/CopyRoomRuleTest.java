@@ -46,7 +46,8 @@ class CopyRoomRuleTest {
                         List.of(),
                         List.of(),
                         Optional.of(capacity),
-                        Optional.of(features), Set.of()),
+                        Optional.of(features),
+                        Set.of()),
                 Optional.of(new Counts("s", List.of(), Map.of("logs", count))));
     }
 

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
@@ -21,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +57,8 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 Optional.ofNullable(capacity),
-                facts.features(), Set.of());
+                facts.features(),
+                Set.of());
     }
 
     private static RestoreFacts with(RestoreFacts facts, List<DataStreamInfo> streams, List<AliasInfo> aliases) {
@@ -70,7 +71,8 @@ class PreflightCheckTest {
                 streams,
                 aliases,
                 facts.capacity(),
-                facts.features(), Set.of());
+                facts.features(),
+                Set.of());
     }
 
     private static RestoreFacts withServer(
@@ -84,7 +86,8 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 facts.capacity(),
-                facts.features(), Set.of());
+                facts.features(),
+                Set.of());
     }
 
     private static RestoreFacts taken(SnapshotInfo.State state, String version) {
@@ -528,7 +531,8 @@ class PreflightCheckTest {
                 facts.streams(),
                 facts.aliases(),
                 facts.capacity(),
-                Optional.empty(), Set.of());
+                Optional.empty(),
+                Set.of());
     }
 
     @Test

@@ -92,7 +92,10 @@ public final class RecoveryAttempt extends SimulatedResource<Restore, RestoreSta
 
     @Override
     public boolean isAwaited(Restore restore) {
-        return repository.recovery(repository.resource).awaited(repository.resource).isPresent();
+        return repository
+                .recovery(repository.resource)
+                .awaited(repository.resource)
+                .isPresent();
     }
 
     @Override

@@ -1,20 +1,21 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.Collections;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import com.fasterxml.jackson.databind.node.TextNode;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One attempt of a recovery, from the snapshot of a cluster with a past. */
 class RecoveryAttemptTest {
@@ -23,8 +24,13 @@ class RecoveryAttemptTest {
     private RestoreWorld world = world();
 
     private static RestoreWorld world(String... more) {
-        RestoreWorld world = new RestoreWorld(new CheckedCluster(), 1, Stream.concat(
-                Stream.of("clusterRef: {name: es}", "includeGlobalState: true", "indices: ['*', '.*']"), Stream.of(more)).toArray(String[]::new));
+        RestoreWorld world = new RestoreWorld(
+                new CheckedCluster(),
+                1,
+                Stream.concat(
+                                Stream.of("clusterRef: {name: es}", "includeGlobalState: true", "indices: ['*', '.*']"),
+                                Stream.of(more))
+                        .toArray(String[]::new));
         world.cluster.features = nodes("basic");
         world.stored().globalState = true;
         world.storeTwoIndices();
@@ -38,13 +44,20 @@ class RecoveryAttemptTest {
 
     private static ClusterFeatures nodes(String license) {
         return new ClusterFeatures(
-                List.of(new ClusterFeatures.DataNode(List.of("data_hot", "data_content"), Map.of("_name", "es-0", "zone", "a"))),
-                Set.of(), Optional.empty(), Optional.of(license));
+                List.of(new ClusterFeatures.DataNode(
+                        List.of("data_hot", "data_content"), Map.of("_name", "es-0", "zone", "a"))),
+                Set.of(),
+                Optional.empty(),
+                Optional.of(license));
     }
 
     private String endsWith(String reason) {
-        assertThat(world.restoreUnchecked()).as("%s", world.status().conditions()).isTrue();
-        assertThat(world.succeeded().getReason()).as(world.succeeded().getMessage()).isEqualTo(reason);
+        assertThat(world.restoreUnchecked())
+                .as("%s", world.status().conditions())
+                .isTrue();
+        assertThat(world.succeeded().getReason())
+                .as(world.succeeded().getMessage())
+                .isEqualTo(reason);
         return world.succeeded().getMessage();
     }
 
@@ -112,7 +125,9 @@ class RecoveryAttemptTest {
         world.countStored();
 
         assertThat(endsWith("Verified")).contains(key, index);
-        assertThat(restored(index).settings).containsAllEntriesOf(others).doesNotContainKeys(key, "index.refresh_interval");
+        assertThat(restored(index).settings)
+                .containsAllEntriesOf(others)
+                .doesNotContainKeys(key, "index.refresh_interval");
         assertThat(restored("b").settings).isEqualTo(stored("b").settings);
     }
 
@@ -126,7 +141,7 @@ class RecoveryAttemptTest {
             Map<String, String> wanted = Map.copyOf(stored("a").settings);
             stored("a").settings.put("index.routing.allocation.require._id", "gone");
             stored("b").settings.put("index.verified_read_only", "true");
- stored(BACKING).settings.put("index.routing.allocation.enable", "none");
+            stored(BACKING).settings.put("index.routing.allocation.enable", "none");
             note("{'closed': ['b']}");
             failOnce();
             world.operator.stopAfterRequests(requests);
@@ -139,9 +154,12 @@ class RecoveryAttemptTest {
             assertThat(restored("a").settings).containsAllEntriesOf(wanted).hasSize(wanted.size() + 1);
             assertThat(restored("b").settings).isEqualTo(stored("b").settings);
             assertThat(restored(BACKING).settings).containsEntry("index.number_of_replicas", "1");
-            assertThat(world.cluster.indices.values()).filteredOn(index -> !index.open).containsExactly(restored("b"));
+            assertThat(world.cluster.indices.values())
+                    .filteredOn(index -> !index.open)
+                    .containsExactly(restored("b"));
             assertThat(world.cluster.transientSettings).isEmpty();
-            assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches)).containsOnly(true);
+            assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches))
+                    .containsOnly(true);
         }
     }
 
@@ -160,19 +178,25 @@ class RecoveryAttemptTest {
         world.stored().marks.put("content-shop", "newer");
         world.cluster.marks.put("doubt-here", "{}");
         failOnce();
- assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches)).containsOnly(false);
+        assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches))
+                .containsOnly(false);
         String rolled = BACKING.replace("000001", "000002");
         world.cluster.add(new FakeIndex(rolled, "r", 1, Map.of()));
         world.cluster.streams.set(0, new DataStreamInfo("events", List.of(BACKING, rolled)));
         restored("clicks-000001").aliases.put("clicks", false);
-        world.cluster.add(new FakeIndex("clicks-000002", "c", 1, Map.of())).aliases.put("clicks", true);
+        world.cluster
+                .add(new FakeIndex("clicks-000002", "c", 1, Map.of()))
+                .aliases
+                .put("clicks", true);
         world.cluster.add(new FakeIndex("clicks-202605", "own", 1, Map.of()));
         world.stored().marks.put("content-shop", "older");
 
         endsWith("Verified");
         assertThat(world.cluster.indices).containsOnlyKeys("a", "b", BACKING, "clicks-000001", "clicks-202605");
         assertThat(world.cluster.marks).containsEntry("content-shop", "older").containsKey("doubt-here");
-        assertThat(world.cluster.changes).contains("deletes the legacy templates").doesNotContain("resets the features");
+        assertThat(world.cluster.changes)
+                .contains("deletes the legacy templates")
+                .doesNotContain("resets the features");
     }
 
     @Test
@@ -234,7 +258,8 @@ class RecoveryAttemptTest {
         FakeIndex synonyms = world.store(".synonyms-2", 1);
         synonyms.system = true;
         synonyms.feature = "synonyms";
-        world.cluster.mayChange = () -> restored("a") == null || restored(".synonyms-2").allShardsStarted();
+        world.cluster.mayChange =
+                () -> restored("a") == null || restored(".synonyms-2").allShardsStarted();
 
         endsWith("PartlyVerified");
         assertThat(world.cluster.violations).noneMatch(what -> what.startsWith("sets"));
@@ -245,7 +270,7 @@ class RecoveryAttemptTest {
         world = world("featureStates: [security]");
         world.store(".security-7", 1).system = true;
         stored("b").shards.addAll(Collections.nCopies(20, FakeIndex.Shard.STARTED));
- world.stopAfter(30);
+        world.stopAfter(30);
         assertThat(world.restoreUnchecked()).isFalse();
 
         assertThat(world.status().bytes().total()).isEqualTo(4000);

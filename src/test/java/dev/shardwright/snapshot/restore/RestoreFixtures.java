@@ -110,7 +110,8 @@ final class RestoreFixtures {
                 List.of(),
                 List.of(),
                 Optional.of(clusterCapacity(1L << 30, 100, "all")),
-                Optional.of(features(Map.of())), Set.of());
+                Optional.of(features(Map.of())),
+                Set.of());
     }
 
     /** The features of a cluster with one node. */

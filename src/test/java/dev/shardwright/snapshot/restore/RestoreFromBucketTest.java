@@ -126,7 +126,9 @@ class RestoreFromBucketTest {
                 asRecovery(world, 1);
             }
             assertThat(world.restore()).isTrue();
-            assertThat(world.succeeded().getStatus()).as(world.succeeded().getMessage()).isEqualTo("True");
+            assertThat(world.succeeded().getStatus())
+                    .as(world.succeeded().getMessage())
+                    .isEqualTo("True");
             assertThat(world.cluster.violations).isEmpty();
             assertThat(world.cluster.transientSettings)
                     .as("after %d requests", requests)

@@ -142,7 +142,8 @@ class RestorePutBackTest {
             """)
     void withoutItsSnapshotResourceTheMarkDecides(String field, boolean succeeded, String result) {
         RestoreWorld world = finished();
-        world.cluster.marks.replaceAll((name, text) -> text.replace("\"succeeded\":true", "\"succeeded\":" + succeeded));
+        world.cluster.marks.replaceAll(
+                (name, text) -> text.replace("\"succeeded\":true", "\"succeeded\":" + succeeded));
         world.cluster.changes.clear();
         world.snapshot = Optional.empty();
         world.resource = RestoreResources.restore("conflict: Overwrite", field);

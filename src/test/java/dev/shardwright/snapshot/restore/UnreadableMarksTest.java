@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +10,8 @@ import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,22 +1,23 @@
 package dev.shardwright.snapshot.schedule;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.kubernetes.Labels;
-import java.util.List;
 import dev.shardwright.api.NodeRole;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.RepositoryRef;
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.RestoreFrom;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.shardwright.api.snapshot.ProvenRecovery;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A drill of all indices in a temporary cluster is a recovery of that cluster. */
 class RecoveryDrillRuleTest {
@@ -82,7 +83,8 @@ class RecoveryDrillRuleTest {
         assertThat(cluster.getSpec().nodePools().getFirst().roles())
                 .containsExactly(NodeRole.MASTER, NodeRole.DATA, NodeRole.INGEST);
         assertThat(scene.repositories.getLast().getSpec().readOnly()).isTrue();
-        assertThat(Labels.annotation(scene.repositories.getLast(), Labels.COPY_OF)).contains("backups");
+        assertThat(Labels.annotation(scene.repositories.getLast(), Labels.COPY_OF))
+                .contains("backups");
         assertThat(scene.view().inUse()).contains("nightly-20261122-020000");
     }
 
@@ -234,7 +236,8 @@ class RecoveryDrillRuleTest {
         begin(TAKES_THE_RUN);
         Restore attempt = attempt("Unknown", "Unreachable");
         Condition stalled = new Condition(CREATED, "no answer", 1L, "Unreachable", "True", "Stalled");
-        attempt.setStatus(attempt.getStatus().toBuilder().conditions(List.of(stalled)).build());
+        attempt.setStatus(
+                attempt.getStatus().toBuilder().conditions(List.of(stalled)).build());
         work("2026-11-22T06:10:00Z");
 
         assertCleanedUp();

@@ -1,9 +1,8 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -15,6 +14,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleSpec;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -173,7 +173,8 @@ final class Scene {
 
     /** Sets the state of the recovery of a cluster, and its condition Ready. */
     static void recovery(ElasticCluster cluster, String state, Restore attempt, String ready, String since) {
-        cluster.setStatus(Serialization.unmarshal("""
+        cluster.setStatus(Serialization.unmarshal(
+                """
                 recovery: {state: %s, restore: %s, message: is back}
                 conditions: [{type: Ready, status: '%s', message: waits, lastTransitionTime: '%s'}]
                 """.formatted(state, attempt.getMetadata().getName(), ready, since), ElasticClusterStatus.class));

@@ -1,8 +1,8 @@
 package dev.shardwright.snapshot.schedule;
 
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;

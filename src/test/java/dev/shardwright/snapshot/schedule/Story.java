@@ -1,12 +1,11 @@
 package dev.shardwright.snapshot.schedule;
 
-import dev.shardwright.kubernetes.Ownership;
-import dev.shardwright.api.snapshot.RestoreStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Retention;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -25,6 +24,7 @@ import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.TestCopies;
@@ -157,7 +157,8 @@ final class Story extends ScheduleWorld {
         return switch (random.nextInt(4)) {
             case 0 -> spec.toString();
             case 1 -> spec + "drill: {schedule: 45 */4 * * *, scratchIndices: {}}\n";
-            case 2 -> spec + "drill: {schedule: 45 */4 * * *, indices: [a], throwAwayCluster: {storage: {size: 1Gi}}}\n";
+            case 2 ->
+                spec + "drill: {schedule: 45 */4 * * *, indices: [a], throwAwayCluster: {storage: {size: 1Gi}}}\n";
             default -> spec + "drill: {schedule: 45 */4 * * *, throwAwayCluster: {storage: {size: 1Gi}}}\n";
         };
     }

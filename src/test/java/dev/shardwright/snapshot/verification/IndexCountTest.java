@@ -53,7 +53,9 @@ class IndexCountTest {
                     index -> new Counted.Of(restored));
 
             assertThat(recorded.allows(restored)).as("%s", recorded).isTrue();
-            assertThat(carried.indices().get("a").allows(restored)).as("%s", before).isTrue();
+            assertThat(carried.indices().get("a").allows(restored))
+                    .as("%s", before)
+                    .isTrue();
         }
     }
 

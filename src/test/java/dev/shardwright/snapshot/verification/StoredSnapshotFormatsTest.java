@@ -101,7 +101,8 @@ class StoredSnapshotFormatsTest {
 
         assertWritten("metadata.hidden.key", SnapshotMetadata.HIDDEN);
         assertWritten("metadata.hidden", hidden.text(Map.of()).orElseThrow());
-        HiddenData read = HiddenData.in(snapshot(List.of(), "hidden", "metadata.hidden").metadata());
+        HiddenData read =
+                HiddenData.in(snapshot(List.of(), "hidden", "metadata.hidden").metadata());
         assertThat(List.of(".alerts", "audit", "audit-2", "old", "orders"))
                 .filteredOn(read::has)
                 .containsExactly(".alerts", "audit", "old");
@@ -113,7 +114,8 @@ class StoredSnapshotFormatsTest {
         assertWritten(
                 "metadata.hidden.incomplete",
                 new HiddenData(List.of(".*", "x".repeat(250))).text(Map.of()).orElseThrow());
-        HiddenData read = HiddenData.in(snapshot(List.of(), "hidden", "metadata.hidden.incomplete").metadata());
+        HiddenData read = HiddenData.in(
+                snapshot(List.of(), "hidden", "metadata.hidden.incomplete").metadata());
         assertThat(read.has(".alerts")).isTrue();
         assertThat(read.isComplete()).isFalse();
     }
