@@ -75,6 +75,12 @@ endurance: ## Runs random actions and faults against real pods, and checks the g
 	@dev/require-jdk
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/endurance
 
+.PHONY: recovery
+recovery: ## Loses clusters with a random past, and compares what comes back: make recovery SEED=7 RUNS=3
+	@dev/require-linux "make recovery"
+	@dev/require-jdk
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/recovery
+
 .PHONY: verify
 verify: ## Runs every check on the last commit, for hours, and continues where it was stopped. SHARD=1/2 runs half of them
 	@dev/require-linux "make verify"

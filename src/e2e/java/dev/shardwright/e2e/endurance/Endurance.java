@@ -2,6 +2,7 @@ package dev.shardwright.e2e.endurance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Disturbance;
@@ -72,7 +73,8 @@ class Endurance {
         Backups backups = new Backups(shop);
         Mistakes mistakes = new Mistakes(shop);
         Access access = new Access(shop);
-        RoundChecks checks = new RoundChecks(shop, backups, mistakes, access, audit);
+        LastingData lasting = new LastingData(shop, SEED);
+        RoundChecks checks = new RoundChecks(shop, backups, mistakes, access, lasting, audit);
         shop.git().sync();
         every(500, "poll of the master", shop.observer()::pollMaster, cleanup);
         every(
@@ -102,7 +104,8 @@ class Endurance {
             every(500, "writes of " + user, client::write, cleanup);
             every(2000, "searches of " + user, client::search, cleanup);
         }
-        checks.judge(shop.history().began(), shop.history().began());
+        lasting.create();
+        checks.judge(shop.history().began(), Instant.now());
 
         Script script = new Script(SEED);
         Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));

@@ -42,6 +42,10 @@ final class Git {
                 .withStopDelay(Duration.ofSeconds(3));
     }
 
+    TestNamespace namespace() {
+        return namespace;
+    }
+
     boolean recovers() {
         return recovers;
     }

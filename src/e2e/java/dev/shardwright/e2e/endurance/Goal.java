@@ -2,6 +2,7 @@ package dev.shardwright.e2e.endurance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.checker.MasterView;
+import dev.shardwright.e2e.harness.Api;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;

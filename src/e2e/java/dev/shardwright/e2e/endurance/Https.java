@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.endurance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Authorities;
 import java.io.IOException;
 import java.net.URI;

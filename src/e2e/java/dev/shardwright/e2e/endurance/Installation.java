@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.endurance;
 
 import dev.shardwright.checker.Ledger;
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
 

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.endurance;
 
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.LocalObjects;

@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.endurance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Pods;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.shardwright.e2e.endurance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.checker.MasterView;
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Pods;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;

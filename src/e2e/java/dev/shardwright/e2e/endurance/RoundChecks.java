@@ -3,6 +3,7 @@ package dev.shardwright.e2e.endurance;
 import dev.shardwright.checker.Footprint;
 import dev.shardwright.checker.MasterView;
 import dev.shardwright.checker.StopRule;
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.witness.Witness;
@@ -39,14 +40,16 @@ final class RoundChecks {
     private final Backups backups;
     private final Mistakes mistakes;
     private final Access access;
+    private final LastingData lasting;
     private final AuditLog audit;
     private final List<Footprint> footprints = new ArrayList<>();
 
-    RoundChecks(Installation shop, Backups backups, Mistakes mistakes, Access access, AuditLog audit) {
+    RoundChecks(Installation shop, Backups backups, Mistakes mistakes, Access access, LastingData lasting, AuditLog audit) {
         this.shop = shop;
         this.backups = backups;
         this.mistakes = mistakes;
         this.access = access;
+        this.lasting = lasting;
         this.audit = audit;
     }
 
@@ -56,6 +59,7 @@ final class RoundChecks {
         check("stopped nodes", () -> checkStops(roundBegan));
         check("writes", this::checkWrites);
         if (open.isEmpty()) {
+            check("the generated data", lasting::check);
             check("claims of the status", this::askWitness);
             check("the operator's size", this::checkFootprint);
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -98,7 +99,7 @@ final class PodHttp implements AutoCloseable {
                 .build();
     }
 
-    private static String basic(String user, String password) {
+    static String basic(String user, String password) {
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
@@ -108,16 +109,33 @@ final class PodHttp implements AutoCloseable {
 
     /** The body of a successful answer. */
     String send(String pod, String method, String path, String body) {
+        return send(pod, method, path, body, request -> {
+            authorization.ifPresent(a -> request.setHeader("Authorization", a));
+            if (!keepsConnections && !method.equals("GET")) {
+                request.setConfig(SINGLE_WRITE);
+            }
+        });
+    }
+
+    /** Sends a request that is not tried again, with this header Authorization. */
+    String sendAs(String login, String pod, String method, String path, String body) {
+        return send(pod, method, path, body, request -> {
+            request.setHeader("Authorization", login);
+            request.setConfig(SINGLE_WRITE);
+        });
+    }
+
+    private String send(String pod, String method, String path, String body, Consumer<HttpUriRequestBase> prepare) {
         if (path.startsWith(TestPlugin.ROUTES)) {
             TestPlugin.requireFor("the route " + path);
         }
         Instant start = Instant.now();
         try {
             if (keepsConnections) {
-                return exchange(kept.computeIfAbsent(pod, this::forward), pod, method, path, body);
+                return exchange(kept.computeIfAbsent(pod, this::forward), pod, method, path, body, prepare);
             }
             try (LocalPortForward forward = forward(pod)) {
-                return exchange(forward, pod, method, path, body);
+                return exchange(forward, pod, method, path, body, prepare);
             }
         } catch (IOException | KubernetesClientException e) {
             close(kept.remove(pod));
@@ -139,14 +157,11 @@ final class PodHttp implements AutoCloseable {
                 .portForward(Names.HTTP_PORT);
     }
 
-    private String exchange(LocalPortForward forward, String pod, String method, String path, String body)
+    private String exchange(LocalPortForward forward, String pod, String method, String path, String body, Consumer<HttpUriRequestBase> prepare)
             throws IOException {
         HttpUriRequestBase request =
                 new HttpUriRequestBase(method, URI.create(scheme + "://localhost:" + forward.getLocalPort() + path));
-        authorization.ifPresent(a -> request.setHeader("Authorization", a));
-        if (!keepsConnections && !method.equals("GET")) {
-            request.setConfig(SINGLE_WRITE);
-        }
+        prepare.accept(request);
         if (body != null) {
             request.setEntity(new StringEntity(body, ContentType.APPLICATION_JSON));
         }

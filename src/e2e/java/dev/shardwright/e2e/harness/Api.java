@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.endurance;
+package dev.shardwright.e2e.harness;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,12 +12,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads one namespace as JSON, without the operator's model. */
-record Api(KubernetesClient client, String namespace) {
+/** Reads the namespace of the cluster "shop" as JSON, without the operator's model. */
+public record Api(KubernetesClient client, String namespace) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static JsonNode parse(String json) {
+    public static JsonNode parse(String json) {
         try {
             return JSON.readTree(Objects.requireNonNullElse(json, ""));
         } catch (JsonProcessingException e) {
@@ -26,27 +26,27 @@ record Api(KubernetesClient client, String namespace) {
     }
 
     /** A missing node if the object does not exist. */
-    JsonNode get(String plural, String name) {
+    public JsonNode get(String plural, String name) {
         return parse(client.raw(path(plural) + "/" + name));
     }
 
-    List<JsonNode> list(String plural) {
+    public List<JsonNode> list(String plural) {
         return parse(client.raw(path(plural))).path("items").valueStream().toList();
     }
 
-    void delete(String plural, String name) {
+    public void delete(String plural, String name) {
         client.raw(path(plural) + "/" + name, "DELETE", null);
     }
 
-    JsonNode cluster() {
+    public JsonNode cluster() {
         return get("elasticclusters", "shop");
     }
 
-    JsonNode schedule() {
+    public JsonNode schedule() {
         return get("snapshotschedules", "often");
     }
 
-    List<Pod> nodes() {
+    public List<Pod> nodes() {
         return client.pods()
                 .inNamespace(namespace)
                 .withLabel("shardwright.dev/cluster", "shop")
@@ -54,12 +54,12 @@ record Api(KubernetesClient client, String namespace) {
                 .getItems();
     }
 
-    static String name(JsonNode object) {
+    public static String name(JsonNode object) {
         return object.at("/metadata/name").asText();
     }
 
     /** "Status Reason: message" of a condition. Empty if the status has none for the current spec. */
-    static String condition(JsonNode object, String type) {
+    public static String condition(JsonNode object, String type) {
         return object.at("/status/conditions")
                 .valueStream()
                 .filter(found -> found.path("type").asText().equals(type))
@@ -73,16 +73,16 @@ record Api(KubernetesClient client, String namespace) {
                 .orElse("");
     }
 
-    static boolean is(JsonNode object, String type) {
+    public static boolean is(JsonNode object, String type) {
         return condition(object, type).startsWith("True");
     }
 
     /** The year 1970 if the field is missing. */
-    static Instant time(JsonNode object, String pointer) {
+    public static Instant time(JsonNode object, String pointer) {
         return Instant.parse(object.at(pointer).asText(Instant.EPOCH.toString()));
     }
 
-    static String data(JsonNode secret, String key) {
+    public static String data(JsonNode secret, String key) {
         return new String(
                 Base64.getDecoder().decode(secret.path("data").path(key).asText()), StandardCharsets.UTF_8);
     }

@@ -1,0 +1,49 @@
+package dev.shardwright.e2e.recovery;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The differences that are no finding. Add one only together with its line in docs/disaster-recovery.md.
+ *
+ * @param announced the names that would not come back, as the operator said before the loss
+ * @param overridden the entries in which the recovery reports the settings that it has removed
+ */
+record Allowances(Inventory before, Set<String> announced, List<String> overridden) {
+    private static final String SETTINGS = "/settings/";
+
+    boolean cover(Difference difference) {
+        Subject subject = difference.subject();
+        String name = subject.name();
+        if (subject.hasDocuments() && difference.isGone()) {
+            return announced.contains(name);
+        }
+        return switch (subject.kind()) {
+            case Subject.TRANSIENT -> difference.isGone();
+            case Subject.PERSISTENT ->
+                difference.isGone() && name.matches("cluster\\.(routing\\.allocation|blocks)\\..*") && isReported(name);
+            case Subject.COMPONENT -> name.startsWith("shardwright-");
+            case Subject.INDEX -> difference.aspect().startsWith(SETTINGS) && coverIndexSetting(difference);
+            default -> false;
+        };
+    }
+
+    private boolean coverIndexSetting(Difference difference) {
+        String key = difference.aspect().substring(SETTINGS.length());
+        return switch (key) {
+            // The snapshot can have this block, although Elasticsearch removed it before the inventory was read.
+            case "index.blocks.read_only_allow_delete" -> true;
+            case "index.number_of_replicas" ->
+                before.about(difference.subject()).containsKey(SETTINGS + "index.auto_expand_replicas");
+            default ->
+                difference.after() == null
+                        && key.startsWith("index.routing.allocation.")
+                        && isReported(key, difference.subject().name());
+        };
+    }
+
+    private boolean isReported(String... words) {
+        return overridden.stream()
+                .anyMatch(entry -> List.of(entry.split("[^\\w.-]+", -1)).containsAll(List.of(words)));
+    }
+}

@@ -1,0 +1,260 @@
+package dev.shardwright.e2e.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.Api;
+import dev.shardwright.e2e.harness.Cluster;
+import dev.shardwright.e2e.harness.Console;
+import dev.shardwright.e2e.harness.NodeClient;
+import dev.shardwright.e2e.harness.Repeatedly;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One seed: a cluster gets a past, is saved and lost, and what comes back is compared with it. */
+final class Story {
+    private static final String CACHE = "cache-1";
+
+    private final long seed;
+    private final boolean isEarlierOperator;
+    private final Plot plot;
+    private final Past past;
+    private final Cluster cluster;
+    private final Api api;
+    private final Manifests git;
+    private final Statuses statuses;
+    private final Disasters disasters;
+    private final BulkWrites bulks = new BulkWrites();
+    private final List<String> findings = new ArrayList<>();
+    private final Instant began = Instant.now();
+
+    /** A snapshot by its name in the repository, and what the cluster had at its time. */
+    private record Saved(String snapshot, Instant startedAt, Inventory inventory, Set<String> announced) {}
+
+    private record Loss(Saved expected, Optional<String> missingFile) {}
+
+    Story(long seed, TestNamespace namespace, boolean isEarlierOperator) {
+        this.seed = seed;
+        this.isEarlierOperator = isEarlierOperator;
+        plot = Plot.of(new Dice(seed));
+        past = new Past(new Dice(seed), this::say);
+        cluster = namespace.cluster(Manifests.CLUSTER);
+        api = new Api(namespace.client(), namespace.name());
+        git = new Manifests(namespace, plot);
+        statuses = new Statuses(api);
+        disasters = new Disasters(api);
+    }
+
+    /** Returns the findings. */
+    List<String> play() {
+        say(plot.toString());
+        git.applyFirst();
+        try {
+            Loss loss = live();
+            disasters.loseCluster();
+            say("the cluster is lost");
+            git.applyAfterLoss();
+            recover(loss);
+            checkResources();
+            compare(loss.expected());
+        } catch (RuntimeException | AssertionError e) {
+            findings.add("the story has stopped: " + e);
+        }
+        findings.forEach(finding -> say("FINDING " + finding));
+        say(findings.size() + " findings");
+        return findings;
+    }
+
+    private Loss live() {
+        statuses.await("elasticclusters", Manifests.CLUSTER, "Ready");
+        statuses.await("clustercontents", Manifests.CLUSTER, "Ready");
+        statuses.await("snapshotrepositories", "backups", "Ready");
+        try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
+            node.require("GET /_cluster/health?timeout=100s&wait_for_nodes=" + plot.nodesBefore());
+            fill(node);
+            Loss loss = plot.wayOut() == Plot.WayOut.NOT_NEEDED
+                    ? new Loss(saveLast(node), Optional.empty())
+                    : saveTwiceAndDamage(node);
+            new Probes(node, loss.expected().inventory()).run();
+            return loss;
+        }
+    }
+
+    private void fill(NodeClient node) {
+        past.fill(node, "goods");
+        if (plot.oldRestore()) {
+            past.fill(node, "invoices");
+            git.applySnapshot(Manifests.OLD_RESTORE);
+            statuses.await("snapshots", Manifests.OLD_RESTORE, "Succeeded");
+            node.require("DELETE /invoices");
+            git.applyOldRestore();
+            statuses.await("restores", Manifests.OLD_RESTORE, "Succeeded");
+        }
+        if (plot.backup() == Plot.Backup.SCHEDULE_WITH_EXCLUSION) {
+            past.fill(node, CACHE);
+        }
+        bulks.write(node);
+        past.add(node, "data");
+        if (plot.filters()) {
+            past.add(node, "allocation");
+        }
+        past.add(node, "states");
+        past.add(node, "settings");
+    }
+
+    private Loss saveTwiceAndDamage(NodeClient node) {
+        Saved earlier = save(node, "earlier");
+        List<String> shared = disasters.dataFiles();
+        bulks.write(node);
+        past.add(node, "later");
+        Saved last = saveLast(node);
+        String file = disasters.dataFiles().stream()
+                .filter(one -> !shared.contains(one))
+                .findFirst()
+                .orElseThrow();
+        disasters.remove(file);
+        return new Loss(plot.wayOut() == Plot.WayOut.EARLIER_SNAPSHOT ? earlier : last, Optional.of(file));
+    }
+
+    private Saved saveLast(NodeClient node) {
+        if (plot.limits()) {
+            past.add(node, "limits");
+        }
+        if (plot.incident()) {
+            past.add(node, "incident");
+        }
+        return save(node, "last");
+    }
+
+    private Saved save(NodeClient node, String manualName) {
+        String name = plot.backup() == Plot.Backup.MANUAL ? manualName : startRun();
+        JsonNode snapshot;
+        try (Repeatedly writes = Repeatedly.every("bulk writes", Duration.ofMillis(300), () -> bulks.write(node))) {
+            if (plot.backup() == Plot.Backup.MANUAL) {
+                git.applySnapshot(name);
+            }
+            snapshot = statuses.await("snapshots", name, "Succeeded");
+            say("Snapshot " + name + " has succeeded during " + writes.times() + " bulk requests");
+        }
+        Inventory inventory = Inventory.read(node, past.logins(), any -> true);
+        String stored = snapshot.at("/status/snapshot").asText();
+        boolean announces = !isEarlierOperator || api.cluster().path("status").has("recoveryPoint");
+        Set<String> announced = announces ? statuses.announcedLosses(stored) : Set.of(CACHE);
+        say("would not come back: " + announced);
+        return new Saved(stored, Api.time(snapshot, "/status/startedAt"), inventory, announced);
+    }
+
+    private String startRun() {
+        int before = runs().size();
+        git.applySchedule(false);
+        Waiting.until(
+                "a run in " + api.namespace(),
+                Cluster.FORMATION,
+                () -> Api.condition(api.schedule(), "Ready"),
+                () -> runs().size() > before);
+        git.applySchedule(true);
+        Waiting.until(
+                "the suspension", Cluster.FORMATION, api::namespace, () -> !Api.condition(api.schedule(), "Ready").isEmpty());
+        return runs().getLast();
+    }
+
+    private List<String> runs() {
+        return api.list("snapshots").stream()
+                .map(Api::name)
+                .filter(name -> name.startsWith("often-"))
+                .sorted()
+                .toList();
+    }
+
+    private void recover(Loss loss) {
+        boolean isReady = statuses.recovers("");
+        if (!isReady && loss.missingFile().isPresent()) {
+            say("blocked: " + statuses.recoveryMessage());
+            JsonNode failed = statuses.attempt();
+            if (!cluster.endpoints().isEmpty()) {
+                findings.add("the Service is open while the recovery is blocked");
+            }
+            if (plot.rollsOver()) {
+                rollOver();
+            }
+            takeWayOut(loss, Api.name(failed));
+            isReady = statuses.recovers(failed.at("/metadata/uid").asText());
+        }
+        if (!isReady) {
+            throw new AssertionError("the recovery is blocked: " + statuses.recoveryMessage());
+        }
+        say("ready: " + statuses.recoveryMessage());
+    }
+
+    /** Does what a lifecycle would do. The seed or the failed attempt may not have created these names. */
+    private void rollOver() {
+        try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
+            for (String name : List.of("past-events", "past-audit", "past-series")) {
+                String request = "POST /" + name + "/_rollover?wait_for_active_shards=0";
+                say(request + ": " + node.send(request, null).outcome());
+            }
+        }
+    }
+
+    private void takeWayOut(Loss loss, String failedRestore) {
+        String message = statuses.recoveryMessage();
+        Matcher offer = Pattern.compile(Pattern.quote(loss.expected().snapshot()) + " \\(([0-9T:.-]+Z)\\)")
+                .matcher(message);
+        if (plot.wayOut() == Plot.WayOut.FILE_PUT_BACK && !failedRestore.isEmpty()) {
+            disasters.putBack(loss.missingFile().orElseThrow());
+            api.delete("restores", failedRestore);
+        } else if (plot.wayOut() == Plot.WayOut.EARLIER_SNAPSHOT && offer.find()) {
+            git.goBackTo(offer.group(1));
+        } else {
+            throw new AssertionError("the status does not offer the way out: " + message);
+        }
+    }
+
+    private void checkResources() {
+        JsonNode content = statuses.settled("clustercontents", Manifests.CLUSTER, "Ready");
+        String wanted = plot.movesAlias() ? "Stalled" : "Ready";
+        if (!Api.is(content, wanted)) {
+            findings.add("the ClusterContent is not " + wanted + ": Ready is " + Api.condition(content, "Ready"));
+        }
+        if (plot.oldRestore()) {
+            String result = Api.condition(statuses.settled("restores", Manifests.OLD_RESTORE, "Succeeded"), "Succeeded");
+            if (!result.contains("AlreadyRestored")) {
+                findings.add("the old Restore has Succeeded " + result);
+            }
+        }
+    }
+
+    private void compare(Saved saved) {
+        Inventory before = saved.inventory();
+        List<String> overridden = statuses.attempt()
+                .at("/status/overridden")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        Allowances allowances = new Allowances(before, saved.announced(), overridden);
+        try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
+            Inventory after = Inventory.read(node, past.logins(), any -> true);
+            git.accountForEdits(before, after);
+            bulks.lossBefore(saved.startedAt(), node).ifPresent(findings::add);
+            new Probes(node, after).run();
+            for (Difference difference : before.differencesTo(after)) {
+                if (allowances.cover(difference)) {
+                    say("allowed: " + difference.inWords());
+                } else {
+                    findings.add(difference.inWords());
+                }
+            }
+            say("compared " + before.size() + " objects");
+        }
+    }
+
+    private void say(String line) {
+        Console.print("seed %d, %3d s: %s".formatted(seed, Duration.between(began, Instant.now()).toSeconds(), line));
+    }
+}
