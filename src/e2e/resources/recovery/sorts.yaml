@@ -123,7 +123,6 @@ data:
   lifecycle policy:
     requests: |
       PUT /_ilm/policy/past-year {policy: {phases: {delete: {min_age: 365d, actions: {delete: {}}}}}}
-      PUT /past-plain/_settings {index.lifecycle.name: past-year}
   user with a role:
     percent: 70
     steady: true

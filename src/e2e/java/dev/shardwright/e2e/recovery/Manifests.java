@@ -111,7 +111,8 @@ final class Manifests {
                 """.formatted(OLD_RESTORE));
     }
 
-    void goBackTo(String time) {
-        namespace.apply(cluster.put("/restoreFrom/before", "'" + time + "'"));
+    void restoreFrom(String field, String value) {
+        cluster = cluster.put("/restoreFrom/" + field, "'" + value + "'");
+        namespace.apply(cluster);
     }
 }

@@ -6,14 +6,15 @@ import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Waits for what the operator reports. A wait ends as soon as the status asks for a person. */
 record Statuses(Api api) {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration SOON = Duration.ofSeconds(90);
 
     JsonNode await(String plural, String name, String type) {
         Supplier<String> state = () -> Api.condition(api.get(plural, name), type);
@@ -25,7 +26,7 @@ record Statuses(Api api) {
         return object;
     }
 
-    /** The resource when it has the condition or is stalled, or else as it is after two minutes. */
+    /** The resource when it has the condition or is stalled, or else as it is when the time is over. */
     JsonNode settled(String plural, String name, String type) {
         Waiting.within(SOON, () -> hasEnded(api.get(plural, name), type));
         return api.get(plural, name);
@@ -51,16 +52,20 @@ record Statuses(Api api) {
 
     /** Whether the cluster becomes ready. The Restore with this UID has failed before, and does not count. */
     boolean recovers(String failedBefore) {
-        AtomicReference<Instant> lastUnblocked = new AtomicReference<>(Instant.now());
+        Map<String, Instant> firstSeen = new HashMap<>();
         Waiting.until("the recovery in " + api.namespace(), Cluster.FORMATION, this::recoveryMessage, () -> {
             JsonNode cluster = api.cluster();
-            if (!Api.condition(cluster, "Stalled").startsWith("True RecoveryBlocked")) {
-                lastUnblocked.set(Instant.now());
-                return Api.is(cluster, "Ready");
-            }
             JsonNode restore = attempt();
-            boolean isNewFailure = hasEnded(restore, "Stalled") && !restore.at("/metadata/uid").asText().equals(failedBefore);
-            return isNewFailure || lastUnblocked.get().plusSeconds(45).isBefore(Instant.now());
+            String uid = restore.at("/metadata/uid").asText();
+            Instant since = firstSeen.computeIfAbsent(uid + cluster.at("/status/recovery"), first -> Instant.now());
+            boolean standsStill = since.plus(SOON).isBefore(Instant.now());
+            if (Api.condition(cluster, "Stalled").startsWith("True RecoveryBlocked")) {
+                return standsStill || (hasEnded(restore, "Stalled") && !uid.equals(failedBefore));
+            }
+            if (standsStill && !restore.isMissingNode()) {
+                throw new AssertionError("the recovery stands still, and is not Stalled: " + recoveryMessage());
+            }
+            return Api.is(cluster, "Ready");
         });
         return Api.is(api.cluster(), "Ready");
     }

@@ -57,9 +57,13 @@ final class Story {
         git.applyFirst();
         try {
             Loss loss = live();
+            boolean needsSchedule = !hasRecoveryPoint() && plot.backup() == Plot.Backup.SCHEDULE_WITH_EXCLUSION;
             disasters.loseCluster();
             say("the cluster is lost");
             git.applyAfterLoss();
+            if (needsSchedule) {
+                git.restoreFrom("schedule", "often");
+            }
             recover(loss);
             checkResources();
             compare(loss.expected());
@@ -144,10 +148,14 @@ final class Story {
         }
         Inventory inventory = Inventory.read(node, past.logins(), any -> true);
         String stored = snapshot.at("/status/snapshot").asText();
-        boolean announces = !isEarlierOperator || api.cluster().path("status").has("recoveryPoint");
-        Set<String> announced = announces ? statuses.announcedLosses(stored) : Set.of(CACHE);
+        Set<String> announced = hasRecoveryPoint() ? statuses.announcedLosses(stored) : Set.of(CACHE);
         say("would not come back: " + announced);
         return new Saved(stored, Api.time(snapshot, "/status/startedAt"), inventory, announced);
+    }
+
+    /** An operator without one announces no loss, and takes a run with an exclusion only if its schedule is named. */
+    private boolean hasRecoveryPoint() {
+        return !isEarlierOperator || api.cluster().path("status").has("recoveryPoint");
     }
 
     private String startRun() {
@@ -210,7 +218,7 @@ final class Story {
             disasters.putBack(loss.missingFile().orElseThrow());
             api.delete("restores", failedRestore);
         } else if (plot.wayOut() == Plot.WayOut.EARLIER_SNAPSHOT && offer.find()) {
-            git.goBackTo(offer.group(1));
+            git.restoreFrom("before", offer.group(1));
         } else {
             throw new AssertionError("the status does not offer the way out: " + message);
         }
