@@ -8,16 +8,18 @@ record Probes(NodeClient node, Inventory inventory) {
     private static final String DOCUMENT = "{\"@timestamp\": \"2026-02-02\", \"number\": 3}";
 
     void run() {
+        Blocks blocks = new Blocks(node);
+        blocks.liftFromCluster();
         endIncident();
         List<Subject> indices = inventory.withDocuments().stream()
                 .filter(subject -> subject.is(Subject.INDEX))
                 .toList();
         // Elasticsearch removes this block by itself, at any moment.
-        indices.forEach(index -> lift(index, "read_only_allow_delete"));
+        blocks.liftFromIndices("read_only_allow_delete");
         inventory.withDocuments().forEach(this::write);
         write(new Subject("new index", "past-composed-new"));
+        blocks.liftAll();
         for (Subject index : indices) {
-            List.of("metadata", "read_only", "read").forEach(block -> lift(index, block));
             if (inventory.about(index).get("state").equals("close")) {
                 node.require("POST /" + index.name() + "/_open?wait_for_active_shards=1");
             }
@@ -27,17 +29,9 @@ record Probes(NodeClient node, Inventory inventory) {
 
     /** The inventory has these settings already. With them, each write would fail for the same reason. */
     private void endIncident() {
-        String blocks = "{\"cluster.blocks.read_only\": null, \"cluster.blocks.read_only_allow_delete\": null}";
-        node.require("PUT /_cluster/settings", "{\"persistent\": %1$s, \"transient\": %1$s}".formatted(blocks));
         node.require("PUT /_cluster/settings", """
                 {"persistent": {"cluster.routing.allocation.*": null, "cluster.max_shards_per_node": null},
                  "transient": {"*": null}}""");
-    }
-
-    private void lift(Subject index, String block) {
-        if (inventory.about(index).containsKey("/settings/index.blocks." + block)) {
-            node.require("PUT /" + index.name() + "/_settings", "{\"index.blocks." + block + "\": false}");
-        }
     }
 
     private void write(Subject subject) {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /** Waits for what the operator reports. A wait ends as soon as the status asks for a person. */
 record Statuses(Api api) {
     private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration REFUSED = Duration.ofSeconds(30);
 
     JsonNode await(String plural, String name, String type) {
         Supplier<String> state = () -> Api.condition(api.get(plural, name), type);
@@ -50,24 +51,24 @@ record Statuses(Api api) {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether the cluster becomes ready. The Restore with this UID has failed before, and does not count. */
-    boolean recovers(String failedBefore) {
+    /** Waits until the recovery ends or stands still. The Restore with this UID has failed before, and does not count. */
+    void awaitRecovery(String failedBefore) {
         Map<String, Instant> firstSeen = new HashMap<>();
         Waiting.until("the recovery in " + api.namespace(), Cluster.FORMATION, this::recoveryMessage, () -> {
             JsonNode cluster = api.cluster();
             JsonNode restore = attempt();
             String uid = restore.at("/metadata/uid").asText();
             Instant since = firstSeen.computeIfAbsent(uid + cluster.at("/status/recovery"), first -> Instant.now());
-            boolean standsStill = since.plus(SOON).isBefore(Instant.now());
+            boolean standsStill = since.plus(isRefusedByBlock() ? REFUSED : SOON).isBefore(Instant.now());
             if (Api.condition(cluster, "Stalled").startsWith("True RecoveryBlocked")) {
                 return standsStill || (hasEnded(restore, "Stalled") && !uid.equals(failedBefore));
             }
-            if (standsStill && !restore.isMissingNode()) {
-                throw new AssertionError("the recovery stands still, and is not Stalled: " + recoveryMessage());
-            }
-            return Api.is(cluster, "Ready");
+            return Api.is(cluster, "Ready") || (standsStill && !restore.isMissingNode());
         });
-        return Api.is(api.cluster(), "Ready");
+    }
+
+    boolean isRefusedByBlock() {
+        return recoveryMessage().contains("cluster_block_exception");
     }
 
     /** The Restore that the status of the recovery names. */

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 /** One seed: a cluster gets a past, is saved and lost, and what comes back is compared with it. */
 final class Story {
     private static final String CACHE = "cache-1";
+    private static final int MOST_LIFTS = 2;
 
     private final long seed;
     private final boolean isEarlierOperator;
@@ -181,7 +182,7 @@ final class Story {
     }
 
     private void recover(Loss loss) {
-        boolean isReady = statuses.recovers("");
+        boolean isReady = recovers("");
         if (!isReady && loss.missingFile().isPresent()) {
             say("blocked: " + statuses.recoveryMessage());
             JsonNode failed = statuses.attempt();
@@ -192,12 +193,30 @@ final class Story {
                 rollOver();
             }
             takeWayOut(loss, Api.name(failed));
-            isReady = statuses.recovers(failed.at("/metadata/uid").asText());
+            isReady = recovers(failed.at("/metadata/uid").asText());
         }
         if (!isReady) {
             throw new AssertionError("the recovery is blocked: " + statuses.recoveryMessage());
         }
         say("ready: " + statuses.recoveryMessage());
+    }
+
+    /** Whether the cluster becomes ready. A block in the way is a finding, and is lifted so that it hides no other. */
+    private boolean recovers(String failedBefore) {
+        statuses.awaitRecovery(failedBefore);
+        for (int lifted = 0; lifted < MOST_LIFTS && statuses.isRefusedByBlock(); lifted++) {
+            findings.add("a block holds up the recovery: " + statuses.recoveryMessage());
+            try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
+                new Blocks(node).liftAll();
+            }
+            Waiting.within(Duration.ofMinutes(1), () -> !statuses.isRefusedByBlock());
+            statuses.awaitRecovery(failedBefore);
+        }
+        JsonNode now = api.cluster();
+        if (!Api.is(now, "Ready") && !Api.is(now, "Stalled")) {
+            throw new AssertionError("the recovery stands still, and is not Stalled: " + statuses.recoveryMessage());
+        }
+        return Api.is(now, "Ready");
     }
 
     /** Does what a lifecycle would do. The seed or the failed attempt may not have created these names. */
