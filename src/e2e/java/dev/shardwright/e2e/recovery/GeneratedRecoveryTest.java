@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @DisplayName("Generated recovery")
 class GeneratedRecoveryTest {
-    private static final long SEED = Long.getLong("recovery.seed", 1);
+    /** The default has one node and waits for no schedule, but has an incident and a failed attempt. */
+    private static final long SEED = Long.getLong("recovery.seed", 18);
+
     private static final String RELEASE = System.getProperty("recovery.release", "");
 
     static LongStream seeds() {
