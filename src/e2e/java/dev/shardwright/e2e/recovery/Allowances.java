@@ -21,7 +21,7 @@ record Allowances(Inventory before, Set<String> announced, List<String> overridd
         return switch (subject.kind()) {
             case Subject.TRANSIENT -> difference.isGone();
             case Subject.PERSISTENT ->
-                difference.isGone() && name.matches("cluster\\.(routing\\.allocation|blocks)\\..*") && isReported(name);
+                difference.isGone() && name.matches("cluster\\.(routing\\.allocation|blocks)\\..*") && isReported(name, "removed");
             case Subject.COMPONENT -> name.startsWith("shardwright-");
             case Subject.INDEX -> difference.aspect().startsWith(SETTINGS) && coverIndexSetting(difference);
             default -> false;
@@ -38,7 +38,7 @@ record Allowances(Inventory before, Set<String> announced, List<String> overridd
             default ->
                 difference.after() == null
                         && key.startsWith("index.routing.allocation.")
-                        && isReported(key, difference.subject().name());
+                        && isReported(key, "removed", difference.subject().name());
         };
     }
 
