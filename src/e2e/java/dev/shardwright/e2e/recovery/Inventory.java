@@ -76,7 +76,7 @@ public final class Inventory {
                 .path("api_keys")
                 .forEach(key -> define(new Subject("API key", key.path("name").asText()), "", key));
         logins.forEach((name, login) -> put(
-                new Subject("login", name),
+                new Subject(Subject.LOGIN, name),
                 "answer",
                 node.sendAs(login, "GET /_cluster/health", null).outcome()));
     }

@@ -268,6 +268,11 @@ final class Story {
         try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
             Inventory after = Inventory.read(node, past.logins(), any -> true);
             git.accountForEdits(before, after);
+            // A login that is newer than the snapshot must be refused.
+            past.logins().keySet().stream()
+                    .map(name -> new Subject(Subject.LOGIN, name))
+                    .filter(login -> before.about(login).isEmpty())
+                    .forEach(login -> before.put(login, "answer", "401 security_exception"));
             bulks.lossBefore(saved.startedAt(), node).ifPresent(findings::add);
             new Probes(node, after).run();
             for (Difference difference : before.differencesTo(after)) {
