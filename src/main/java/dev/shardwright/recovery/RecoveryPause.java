@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * keeps them, and no snapshot has them. They are constants, so the end needs no record.
  */
 public final class RecoveryPause {
+    /** Holds replicas while one attempt copies the primaries. It also holds drains, so the attempt sets and removes it. */
+    public static final Map<String, String> ONLY_PRIMARIES =
+            Map.of("cluster.routing.allocation.node_concurrent_incoming_recoveries", "0");
+
     static final String CLOSING = "cluster.indices.close.enable";
 
     private static final String DISK = "cluster.routing.allocation.disk.watermark.";
@@ -92,7 +96,7 @@ public final class RecoveryPause {
 
     /** The value that a setting has during the pause; empty if it keeps its own. */
     static Optional<String> value(String key) {
-        return GROUPS.stream()
+        return Stream.concat(GROUPS.stream(), Stream.of(ONLY_PRIMARIES))
                 .flatMap(group -> Stream.ofNullable(group.get(key)))
                 .findFirst();
     }

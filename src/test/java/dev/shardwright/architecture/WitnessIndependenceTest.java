@@ -37,7 +37,12 @@ class WitnessIndependenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/test/java/dev/shardwright/checker", "src/e2e/java/dev/shardwright/e2e/endurance", "src/e2e/java/dev/shardwright/e2e/recovery"})
+    @ValueSource(
+            strings = {
+                "src/test/java/dev/shardwright/checker",
+                "src/e2e/java/dev/shardwright/e2e/endurance",
+                "src/e2e/java/dev/shardwright/e2e/recovery"
+            })
     void randomTestsNameNoClassOfTheOperator(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.toList()).isNotEmpty().allSatisfy(file -> assertThat(Files.readString(file))

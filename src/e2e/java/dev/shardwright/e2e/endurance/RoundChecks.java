@@ -44,7 +44,8 @@ final class RoundChecks {
     private final AuditLog audit;
     private final List<Footprint> footprints = new ArrayList<>();
 
-    RoundChecks(Installation shop, Backups backups, Mistakes mistakes, Access access, LastingData lasting, AuditLog audit) {
+    RoundChecks(
+            Installation shop, Backups backups, Mistakes mistakes, Access access, LastingData lasting, AuditLog audit) {
         this.shop = shop;
         this.backups = backups;
         this.mistakes = mistakes;

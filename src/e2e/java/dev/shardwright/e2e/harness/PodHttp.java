@@ -157,7 +157,13 @@ final class PodHttp implements AutoCloseable {
                 .portForward(Names.HTTP_PORT);
     }
 
-    private String exchange(LocalPortForward forward, String pod, String method, String path, String body, Consumer<HttpUriRequestBase> prepare)
+    private String exchange(
+            LocalPortForward forward,
+            String pod,
+            String method,
+            String path,
+            String body,
+            Consumer<HttpUriRequestBase> prepare)
             throws IOException {
         HttpUriRequestBase request =
                 new HttpUriRequestBase(method, URI.create(scheme + "://localhost:" + forward.getLocalPort() + path));

@@ -21,7 +21,9 @@ record Allowances(Inventory before, Set<String> announced, List<String> overridd
         return switch (subject.kind()) {
             case Subject.TRANSIENT -> difference.isGone();
             case Subject.PERSISTENT ->
-                difference.isGone() && name.matches("cluster\\.(routing\\.allocation|blocks)\\..*") && isReported(name, "removed");
+                difference.isGone()
+                        && name.matches("cluster\\.(routing\\.allocation|blocks)\\..*")
+                        && isReported(name, "removed");
             case Subject.COMPONENT -> name.startsWith("shardwright-");
             case Subject.INDEX -> difference.aspect().startsWith(SETTINGS) && coverIndexSetting(difference);
             default -> false;

@@ -20,6 +20,7 @@ record Blocks(NodeClient node) {
         node.require("GET /_cluster/state/metadata?filter_path=metadata.indices.**.settings.index.blocks." + block)
                 .at("/metadata/indices")
                 .fieldNames()
-                .forEachRemaining(index -> node.require("PUT /" + index + "/_settings", "{\"index.blocks." + block + "\": false}"));
+                .forEachRemaining(index ->
+                        node.require("PUT /" + index + "/_settings", "{\"index.blocks." + block + "\": false}"));
     }
 }

@@ -24,7 +24,8 @@ final class BulkWrites {
         String body = IntStream.range(first, first + BULK)
                 .mapToObj(id -> "{\"index\": {\"_id\": \"%1$d\"}}\n{\"serial\": %1$d}\n".formatted(id))
                 .collect(Collectors.joining());
-        JsonNode answer = node.send("POST /" + INDEX + "/_bulk?filter_path=errors", body).json();
+        JsonNode answer =
+                node.send("POST /" + INDEX + "/_bulk?filter_path=errors", body).json();
         if (!answer.path("errors").asBoolean(true)) {
             confirmed.put(Instant.now(), first + BULK);
         }
@@ -33,12 +34,15 @@ final class BulkWrites {
     /** Says what is missing of the documents that were confirmed before this time. */
     Optional<String> lossBefore(Instant time, NodeClient node) {
         int expected = confirmed.floorEntry(time).getValue();
-        int found = node.send("POST /" + INDEX + "/_count", "{\"query\": {\"range\": {\"serial\": {\"lt\": " + expected + "}}}}")
+        int found = node.send(
+                        "POST /" + INDEX + "/_count",
+                        "{\"query\": {\"range\": {\"serial\": {\"lt\": " + expected + "}}}}")
                 .json()
                 .path("count")
                 .asInt();
         return found == expected
                 ? Optional.empty()
-                : Optional.of("index %s has %d of the %d documents from before the snapshot".formatted(INDEX, found, expected));
+                : Optional.of("index %s has %d of the %d documents from before the snapshot"
+                        .formatted(INDEX, found, expected));
     }
 }

@@ -16,7 +16,9 @@ record Disasters(Api api) {
 
     /** The largest first. */
     List<String> dataFiles() {
-        return shell("ls -S " + SharedFolder.PATH + "/backups/indices/*/*/__*").lines().toList();
+        return shell("ls -S " + SharedFolder.PATH + "/backups/indices/*/*/__*")
+                .lines()
+                .toList();
     }
 
     void remove(String file) {
@@ -33,16 +35,20 @@ record Disasters(Api api) {
         api.delete("elasticclusters", Manifests.CLUSTER);
         Waiting.until("the loss of the nodes", Cluster.FORMATION, api::namespace, () -> {
             client.pods().inNamespace(api.namespace()).withGracePeriod(1).delete();
-            return api.cluster().isMissingNode() && api.list("statefulsets").isEmpty() && api.nodes().isEmpty();
+            return api.cluster().isMissingNode()
+                    && api.list("statefulsets").isEmpty()
+                    && api.nodes().isEmpty();
         });
-        var claims = client.persistentVolumeClaims().inNamespace(api.namespace()).withLabel("shardwright.dev/cluster");
+        var claims =
+                client.persistentVolumeClaims().inNamespace(api.namespace()).withLabel("shardwright.dev/cluster");
         claims.delete();
         KINDS.forEach(kind -> api.list(kind).forEach(object -> api.delete(kind, Api.name(object))));
         Waiting.until(
                 "the loss of the resources",
                 Cluster.FORMATION,
                 api::namespace,
-                () -> claims.list().getItems().isEmpty() && KINDS.stream().allMatch(kind -> api.list(kind).isEmpty()));
+                () -> claims.list().getItems().isEmpty()
+                        && KINDS.stream().allMatch(kind -> api.list(kind).isEmpty()));
         client.secrets().inNamespace(api.namespace()).delete();
         client.configMaps().inNamespace(api.namespace()).delete();
     }

@@ -35,7 +35,8 @@ public final class Inventory {
         inventory.defineAll(Subject.PERSISTENT, settings.path("persistent"));
         inventory.defineAll(Subject.TRANSIENT, settings.path("transient"));
         node.require("GET /_ilm/policy")
-                .forEachEntry((name, policy) -> inventory.define(new Subject("policy", name), "", policy.path("policy")));
+                .forEachEntry(
+                        (name, policy) -> inventory.define(new Subject("policy", name), "", policy.path("policy")));
         inventory.withDocuments().forEach(subject -> inventory.readDocuments(node, subject, "search"));
         return inventory;
     }
@@ -55,7 +56,8 @@ public final class Inventory {
         defineAll("index template", metadata.at("/index_template/index_template"));
         defineAll(Subject.COMPONENT, metadata.at("/component_template/component_template"));
         metadata.at("/ingest/pipeline")
-                .forEach(pipeline -> define(new Subject("pipeline", pipeline.path("id").asText()), "", pipeline));
+                .forEach(pipeline ->
+                        define(new Subject("pipeline", pipeline.path("id").asText()), "", pipeline));
     }
 
     private void readIndex(NodeClient node, Subject subject, JsonNode index) {
@@ -64,7 +66,10 @@ public final class Inventory {
         for (JsonNode name : index.path("aliases")) {
             Subject alias = new Subject(Subject.ALIAS, name.asText());
             NodeClient.Answer answer = node.send("GET /" + subject.name() + "/_alias/" + alias.name(), null);
-            put(alias, "on " + subject.name(), answer.isOk() ? answer.json().findPath(alias.name()).toString() : answer.outcome());
+            put(
+                    alias,
+                    "on " + subject.name(),
+                    answer.isOk() ? answer.json().findPath(alias.name()).toString() : answer.outcome());
         }
     }
 
@@ -98,7 +103,9 @@ public final class Inventory {
         put(
                 subject,
                 aspect,
-                answer.isOk() ? "%d documents (hash %08x)".formatted(documents.size(), documents.hashCode()) : answer.outcome());
+                answer.isOk()
+                        ? "%d documents (hash %08x)".formatted(documents.size(), documents.hashCode())
+                        : answer.outcome());
     }
 
     private void defineAll(String kind, JsonNode byName) {
@@ -151,7 +158,8 @@ public final class Inventory {
             }
             keys(before, after).stream()
                     .filter(aspect -> !Objects.equals(before.get(aspect), after.get(aspect)))
-                    .forEach(aspect -> differences.add(new Difference(subject, aspect, before.get(aspect), after.get(aspect))));
+                    .forEach(aspect ->
+                            differences.add(new Difference(subject, aspect, before.get(aspect), after.get(aspect))));
         }
         return differences;
     }

@@ -56,7 +56,8 @@ final class Manifests {
                 clusterSettings: {search.max_buckets: %s}
                 indexTemplates: {goods: {index_patterns: ["goods-*"], template: {settings: {refresh_interval: 5s}}}}
                 indices: {goods-%d: {aliases: {goods: {}}}}
-                """.formatted(newSettings ? "30000" : "20000, search.max_keep_alive: 12h", newIndex ? 2 : 1));
+                """.formatted(
+                        newSettings ? "30000" : "20000, search.max_keep_alive: 12h", newIndex ? 2 : 1));
     }
 
     private void applyCluster(int nodes, String rack) {

@@ -91,7 +91,9 @@ public final class Past {
     private void send(NodeClient node, String request, JsonNode body) {
         JsonNode answer = node.require(request, body.isMissingNode() ? null : body.toString());
         if (answer.has("encoded")) {
-            logins.put(answer.path("name").asText(), "ApiKey " + answer.path("encoded").asText());
+            logins.put(
+                    answer.path("name").asText(),
+                    "ApiKey " + answer.path("encoded").asText());
         } else if (body.has("password")) {
             String user = request.substring(request.lastIndexOf('/') + 1);
             logins.put(user, NodeClient.login(user, body.path("password").asText()));

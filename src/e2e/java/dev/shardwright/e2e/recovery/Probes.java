@@ -36,6 +36,9 @@ record Probes(NodeClient node, Inventory inventory) {
 
     private void write(Subject subject) {
         NodeClient.Answer answer = node.send("PUT /%1$s/_create/to-%1$s".formatted(subject.name()), DOCUMENT);
-        inventory.put(subject, "write", answer.isOk() ? "into " + answer.json().path("_index").asText() : answer.outcome());
+        inventory.put(
+                subject,
+                "write",
+                answer.isOk() ? "into " + answer.json().path("_index").asText() : answer.outcome());
     }
 }

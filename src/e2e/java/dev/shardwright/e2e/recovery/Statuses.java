@@ -19,7 +19,11 @@ record Statuses(Api api) {
 
     JsonNode await(String plural, String name, String type) {
         Supplier<String> state = () -> Api.condition(api.get(plural, name), type);
-        Waiting.until(plural + "/" + name + " in " + api.namespace(), Cluster.FORMATION, state, () -> hasEnded(api.get(plural, name), type));
+        Waiting.until(
+                plural + "/" + name + " in " + api.namespace(),
+                Cluster.FORMATION,
+                state,
+                () -> hasEnded(api.get(plural, name), type));
         JsonNode object = api.get(plural, name);
         if (!Api.is(object, type)) {
             throw new AssertionError("%s/%s has %s %s".formatted(plural, name, type, state.get()));
@@ -34,7 +38,9 @@ record Statuses(Api api) {
     }
 
     private static boolean hasEnded(JsonNode object, String type) {
-        return Api.is(object, type) || Api.is(object, "Stalled") || object.path("status").has("finishedAt");
+        return Api.is(object, type)
+                || Api.is(object, "Stalled")
+                || object.path("status").has("finishedAt");
     }
 
     /** What the recovery point names as not coming back, when it has chosen this snapshot. */
@@ -59,7 +65,8 @@ record Statuses(Api api) {
             JsonNode restore = attempt();
             String uid = restore.at("/metadata/uid").asText();
             Instant since = firstSeen.computeIfAbsent(uid + cluster.at("/status/recovery"), first -> Instant.now());
-            boolean standsStill = since.plus(isRefusedByBlock() ? REFUSED : SOON).isBefore(Instant.now());
+            boolean standsStill =
+                    since.plus(isRefusedByBlock() ? REFUSED : SOON).isBefore(Instant.now());
             if (Api.condition(cluster, "Stalled").startsWith("True RecoveryBlocked")) {
                 return standsStill || (hasEnded(restore, "Stalled") && !uid.equals(failedBefore));
             }

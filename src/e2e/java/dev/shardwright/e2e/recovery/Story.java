@@ -168,8 +168,8 @@ final class Story {
                 () -> Api.condition(api.schedule(), "Ready"),
                 () -> runs().size() > before);
         git.applySchedule(true);
-        Waiting.until(
-                "the suspension", Cluster.FORMATION, api::namespace, () -> !Api.condition(api.schedule(), "Ready").isEmpty());
+        Waiting.until("the suspension", Cluster.FORMATION, api::namespace, () -> !Api.condition(api.schedule(), "Ready")
+                .isEmpty());
         return runs().getLast();
     }
 
@@ -250,7 +250,8 @@ final class Story {
             findings.add("the ClusterContent is not " + wanted + ": Ready is " + Api.condition(content, "Ready"));
         }
         if (plot.oldRestore()) {
-            String result = Api.condition(statuses.settled("restores", Manifests.OLD_RESTORE, "Succeeded"), "Succeeded");
+            String result =
+                    Api.condition(statuses.settled("restores", Manifests.OLD_RESTORE, "Succeeded"), "Succeeded");
             if (!result.contains("AlreadyRestored")) {
                 findings.add("the old Restore has Succeeded " + result);
             }
@@ -287,6 +288,7 @@ final class Story {
     }
 
     private void say(String line) {
-        Console.print("seed %d, %3d s: %s".formatted(seed, Duration.between(began, Instant.now()).toSeconds(), line));
+        Console.print("seed %d, %3d s: %s"
+                .formatted(seed, Duration.between(began, Instant.now()).toSeconds(), line));
     }
 }

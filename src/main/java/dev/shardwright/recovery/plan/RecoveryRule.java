@@ -272,6 +272,7 @@ public record RecoveryRule(
                         .toList())
                 .mountedIndices(isIsolated ? RestoreSpec.MountedIndices.Skip : null)
                 .partial(choice.partial())
+                .indexSettings(Map.of())
                 .lifecyclePolicies(RestoreSpec.LifecyclePolicies.Keep)
                 .verification(choice.counted() ? Verification.Counts : Verification.None)
                 .build());

@@ -52,11 +52,11 @@ final class ContentReader {
 
     Map<String, Counted> count(List<CountIndex> indices) {
         Map<String, Counted> counted = new HashMap<>();
-        for (int first = 0; first < indices.size(); first += CountTogether.MOST) {
-            List<CountIndex> some = indices.subList(first, Math.min(first + CountTogether.MOST, indices.size()));
+        for (CountTogether together : CountTogether.of(indices)) {
+            List<CountIndex> some = together.indices();
             // Requests that fail can take long, so they are not sent twice while the cluster has problems.
             if (some.size() > 1 && failingSince == null) {
-                counted.putAll(run.retry(() -> cluster.ask(api -> Reply.answer(new CountTogether(some).run(api)))));
+                counted.putAll(run.retry(() -> cluster.ask(api -> Reply.answer(together.run(api)))));
             }
             some.stream()
                     .filter(index -> !counted.containsKey(index.name()))

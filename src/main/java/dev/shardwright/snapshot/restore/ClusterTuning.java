@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What a restore changes in its cluster for a while. The settings are transient: the persistent ones of the user stay as
@@ -34,6 +35,12 @@ record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPo
                 wanted.map(text -> Map.of(RecoveryRate.SETTING, text)).orElse(Map.of()),
                 wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()),
                 false);
+    }
+
+    ClusterTuning with(Map<String, String> more) {
+        Map<String, String> all = new TreeMap<>(settings);
+        all.putAll(more);
+        return new ClusterTuning(all, rate, pausesPolicies);
     }
 
     boolean changesRate() {

@@ -74,7 +74,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                 new StoredSettings(
                         Map.of(), cluster().require(DataApi::storedSettings).temporary()),
                 true);
-        return checked.with(coverage -> coverage.tuning(tuning)
+        return checked.with(coverage -> coverage.tuning(tuning.with(RecoveryPause.ONLY_PRIMARIES))
                 .recovery(new RecoveryChanges(
                         overridden,
                         Map.of(),

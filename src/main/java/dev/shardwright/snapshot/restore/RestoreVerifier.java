@@ -7,10 +7,12 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.index.IndexApi.Documents;
 import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.CountIndex.Moment;
+import dev.shardwright.snapshot.verification.CountTogether;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -38,11 +40,15 @@ record RestoreVerifier(
         RestoreSpec spec = run.resource().getSpec();
         Map<String, Integer> shards = progress.primaryShards();
         Map<String, Counted> found = new HashMap<>();
-        for (CountIndex index : indices(record.targetNames(), shards::get)) {
+        List<CountIndex> all = indices(record.targetNames(), shards::get);
+        if (record.recovery().isPresent()) { // No client writes between the shared requests.
+            CountTogether.of(all).forEach(some -> found.putAll(cluster.ask(api -> Reply.answer(some.run(api)))));
+        }
+        for (CountIndex index : all) {
             // A test begins again after an error, and so sees a shard that was lost meanwhile.
-            found.put(
+            found.computeIfAbsent(
                     index.name(),
-                    RestorePolicy.of(run.resource()).deletesIndices()
+                    name -> RestorePolicy.of(run.resource()).deletesIndices()
                             ? cluster.ask(index::run)
                             : run.retry(() -> cluster.ask(index::run)));
         }

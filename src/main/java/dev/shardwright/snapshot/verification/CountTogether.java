@@ -10,11 +10,18 @@ import dev.shardwright.snapshot.verification.CountIndex.Moment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Counts the documents of indices. They share the requests for the refresh and for their operations. */
 public record CountTogether(List<CountIndex> indices) {
     /** Writes between the shared requests make a count less exact, so they must not be far apart. */
     public static final int MOST = 32;
+
+    public static List<CountTogether> of(List<CountIndex> all) {
+        return IntStream.iterate(0, first -> first < all.size(), first -> first + MOST)
+                .mapToObj(first -> new CountTogether(all.subList(first, Math.min(first + MOST, all.size()))))
+                .toList();
+    }
 
     /** The indices for which each request succeeded. For the others, {@link CountIndex} finds the reason. */
     public Map<String, Counted> run(DataApi api) {

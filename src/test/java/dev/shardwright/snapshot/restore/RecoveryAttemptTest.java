@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.recovery.RecoveryPause;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,9 @@ class RecoveryAttemptTest {
         world.stored().marks.put("content-shop", "newer");
         world.cluster.marks.put("doubt-here", "{}");
         failOnce();
+        assertThat(world.cluster.transientSettings.keySet())
+                .as("drains go on")
+                .doesNotContainAnyElementsOf(RecoveryPause.ONLY_PRIMARIES.keySet());
         assertThat(List.of(world.cluster.runsPolicies, world.cluster.runsWatches))
                 .containsOnly(false);
         String rolled = BACKING.replace("000001", "000002");
@@ -334,6 +338,7 @@ class RecoveryAttemptTest {
         world.stopAfter(2);
         assertThat(world.restoreUnchecked()).isFalse();
 
-        assertThat(world.cluster.transientSettings).isNotEmpty().isEqualTo(paused);
+        assertThat(world.cluster.transientSettings).isEqualTo(paused);
+        assertThat(paused.keySet()).containsAll(RecoveryPause.ONLY_PRIMARIES.keySet());
     }
 }
