@@ -242,7 +242,7 @@ public enum ConditionReason implements Reason {
             Ready,
             "False",
             "the cluster has formed on empty volumes, and the data of `spec.restoreFrom` is not back yet",
-            "wait: the message has the progress and the time left"),
+            "wait, unless it is Stalled: the message has the progress"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
             Ready,

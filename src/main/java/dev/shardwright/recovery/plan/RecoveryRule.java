@@ -133,9 +133,9 @@ public record RecoveryRule(
                 .map(features ->
                         ". Features left out, because they can have credentials: " + features.replace(",", ", "))
                 .orElse("");
-        // The result is a condition, whose message can be cut.
+        // The result is a condition, whose message can be cut. A drill keeps the list in its own Restore.
         int overridden = restore.getStatus().overridden().size();
-        String list = overridden == 0
+        String list = overridden == 0 || Labels.isTrue(cluster, Labels.ISOLATED)
                 ? ""
                 : ". List the overridden settings (" + overridden + "): kubectl -n "
                         + restore.getMetadata().getNamespace() + " describe esrestore " + name(restore);

@@ -37,7 +37,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         }
         groups.forEach(group -> group.indices().forEach(whole::remove));
         Map<String, String> excused = new TreeMap<>(chosen.coverage().excused());
-        whole.forEach(index -> excused.putIfAbsent(index, "the snapshot carries no number for this index alone"));
+        whole.forEach(index -> excused.putIfAbsent(index, "it has no count of its own in the snapshot"));
         return new RestoreTargets(
                 chosen.names(),
                 chosen.targets(),

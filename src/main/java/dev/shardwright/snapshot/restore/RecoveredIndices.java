@@ -6,7 +6,6 @@ import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.recovery.BlockingSettingsRule;
-import dev.shardwright.recovery.RecoveryPause;
 import dev.shardwright.workflow.FailedException;
 import java.util.List;
 import java.util.Map;
@@ -23,19 +22,13 @@ import java.util.stream.Stream;
 record RecoveredIndices(RestoreRun at) {
     /** Each change is in the record before it is made. */
     RestoreRecord adjust(RestoreRecord recorded) {
-        RestoredIndices requests = new RestoredIndices(at.cluster());
         RestoreRecord record = recorded;
-        if (!RestoreProgress.shardsOf(at.cluster(), record).isDone()
-                && at.references().isAwaited(at.restore())) {
-            RecoveryPause.begin(at.cluster()); // A restart of all nodes ends transient settings.
-        }
+        List<String> system = record.coverage().system();
+        List<String> names =
+                Stream.concat(record.targetNames().stream(), system.stream()).toList();
         while (true) {
-            List<String> system = record.coverage().system();
-            List<IndexDetails> all =
-                    requests
-                            .read(Stream.concat(record.targetNames().stream(), system.stream())
-                                    .toList())
-                            .stream()
+            List<IndexDetails> all = new RestoredIndices(at.cluster())
+                    .read(names).stream()
                             .filter(index -> recorded.hasMade(index) || system.contains(index.name()))
                             .toList();
             List<IndexDetails> indices = all.stream().filter(record::hasMade).toList();
@@ -43,51 +36,43 @@ record RecoveredIndices(RestoreRun at) {
             RestoreRecord next = withBlocks(withRemovals(record, all, shards), indices);
             record = next.equals(record) ? record : at.save(next);
             RecoveryChanges changes = next.coverage().recovery();
-            for (IndexDetails index : indices) {
-                if (!blocksToLift(index, changes).isEmpty()) {
-                    // This fails if the status is outdated, and the blocks were set back already.
-                    at.run()
-                            .write(at.report()
-                                    .waiting(
-                                            SnapshotReason.Restoring,
-                                            "lifting the blocks of indices until they are counted"));
-                    requests.unblock(index);
-                }
-            }
+            indices.stream()
+                    .filter(index -> !blocksToLift(index, changes).isEmpty())
+                    .forEach(this::unblock);
             List<IndexDetails> pending =
                     all.stream().filter(index -> isPending(index, changes)).toList();
             if (pending.isEmpty()) {
                 return record;
             }
-            // An index cannot be closed while one of its shards is being restored.
-            Set<String> busy = shards.copying();
-            pending.stream()
-                    .filter(index -> next.hasMade(index) && (!index.open() || !busy.contains(index.name())))
-                    .map(IndexDetails::name)
-                    .collect(Collectors.groupingBy(
-                            name -> changes.removedFrom(name).keySet()))
-                    .forEach((keys, names) -> restoreAgain(next, names, List.of(), keys));
-            if (!pending.stream().allMatch(next::hasMade)) {
-                restoreAgain(
-                        next,
-                        List.of(),
-                        at.spec().featureStates(),
-                        system.stream()
-                                .flatMap(name -> changes.removedFrom(name).keySet().stream())
-                                .collect(Collectors.toSet()));
-            }
-            at.run()
-                    .progress(at.report()
-                            .waiting(
-                                    SnapshotReason.Restoring,
-                                    "restoring without the allocation settings that no node accepts: "
-                                            + ShortList.of(
-                                                    pending.stream()
-                                                            .map(IndexDetails::name)
-                                                            .toList(),
-                                                    3)));
+            restorePending(next, pending, shards.copying());
             at.pause();
         }
+    }
+
+    /** The write fails if the status is outdated, and the blocks were set back already. */
+    private void unblock(IndexDetails index) {
+        String message = "lifting the blocks of indices until they are counted";
+        at.run().write(at.report().waiting(SnapshotReason.Restoring, message));
+        new RestoredIndices(at.cluster()).unblock(index);
+    }
+
+    /** @param busy indices that cannot be closed, because one of their shards is being restored */
+    private void restorePending(RestoreRecord record, List<IndexDetails> pending, Set<String> busy) {
+        RecoveryChanges changes = record.coverage().recovery();
+        pending.stream()
+                .filter(index -> record.hasMade(index) && (!index.open() || !busy.contains(index.name())))
+                .map(IndexDetails::name)
+                .collect(Collectors.groupingBy(name -> changes.removedFrom(name).keySet()))
+                .forEach((keys, names) -> restoreAgain(record, names, List.of(), keys));
+        if (!pending.stream().allMatch(record::hasMade)) {
+            Set<String> keys = record.coverage().system().stream()
+                    .flatMap(name -> changes.removedFrom(name).keySet().stream())
+                    .collect(Collectors.toSet());
+            restoreAgain(record, List.of(), at.spec().featureStates(), keys);
+        }
+        String message = "restoring without the allocation settings that no node accepts: "
+                + ShortList.of(pending.stream().map(IndexDetails::name).toList(), 3);
+        at.run().progress(at.report().waiting(SnapshotReason.Restoring, message));
     }
 
     private RestoreRecord withRemovals(RestoreRecord record, List<IndexDetails> indices, RestoreProgress shards) {
@@ -134,7 +119,7 @@ record RecoveredIndices(RestoreRun at) {
         return record.withRestored(made);
     }
 
-    /** A read-only index can be counted, but not closed.  */
+    /** A read-only index can be counted, but not closed. */
     private static List<String> blocksToLift(IndexDetails index, RecoveryChanges changes) {
         List<String> blocks = RestoredIndices.blocks(index);
         boolean mustClose =

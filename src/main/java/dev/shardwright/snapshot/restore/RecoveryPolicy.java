@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.recovery.RecoveryPause;
+import dev.shardwright.snapshot.steps.Marks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,15 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     @Override
     public RestoreRun.Checked prepare(RestoreRun at) {
         return new RecoveryPreparation(at, isIsolated).run();
+    }
+
+    /** A restart of all nodes ends transient settings. The mark shows whether the status is outdated. */
+    @Override
+    public void resume(RestoreRun at) {
+        if (!RestoreMark.showsSuccess(at.restore(), new Marks(at.cluster()).all())
+                && at.references().isAwaited(at.restore())) {
+            RecoveryPause.begin(at.cluster());
+        }
     }
 
     @Override

@@ -1,14 +1,11 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.elasticsearch.data.DataApi;
-import dev.shardwright.elasticsearch.index.IndexDetails;
-import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortText;
@@ -16,14 +13,11 @@ import dev.shardwright.recovery.Isolation;
 import dev.shardwright.recovery.LostSettings;
 import dev.shardwright.recovery.RecoveryPause;
 import dev.shardwright.snapshot.repository.DoubtMarks;
-import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.Mount;
-import dev.shardwright.snapshot.verification.PackedJson;
 import dev.shardwright.workflow.FailedException;
-import dev.shardwright.workflow.WaitingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,18 +38,12 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         Map<String, String> marks = new Marks(cluster()).all();
         Optional<SnapshotInfo> snapshot = cluster()
                 .require(api -> api.snapshot(at.place().repository(), at.place().snapshot()));
-        boolean hasSucceeded = RestoreMark.of(at.restore(), marks)
-                .content()
-                .known()
-                .filter(mark -> Boolean.TRUE.equals(mark.succeeded()))
-                .isPresent();
-        if (hasSucceeded || snapshot.isEmpty()) {
+        if (RestoreMark.showsSuccess(at.restore(), marks) || snapshot.isEmpty()) {
             return at.check(Set.of()); // The Restore ends with that, and the indices stay.
         }
-        List<Mark<RestoreMark>> attempts = attempts(marks);
         at.awaitNodes();
         new LostSettings(cluster()).removeBlocking();
-        attempts.forEach(mark -> removeLeftovers(mark, snapshot.get()));
+        new FailedAttempts(at).remove(marks, snapshot.get());
         RecoveryPause.begin(cluster());
         RestoreRun.Checked first = check(SnapshotNotes.NONE);
         if (!first.hasPassed()) {
@@ -90,83 +78,6 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                     SnapshotReason.PutBack,
                     "its cluster no longer waits for this Restore. No index was restored. Delete it");
         }
-    }
-
-    /** An attempt whose mark is unreadable may have succeeded, or may have left indices and settings behind. */
-    private List<Mark<RestoreMark>> attempts(Map<String, String> marks) {
-        List<Mark<RestoreMark>> all = RestoreMark.each(
-                        marks, Restore.recoveryPrefix(at.spec().clusterRef().name()))
-                .toList();
-        for (Mark<RestoreMark> mark : all) {
-            if (mark.isUnreadable()) {
-                throw new WaitingException(
-                        SnapshotReason.MarkUnreadable,
-                        mark.problem()
-                                + ", so it is not known what an earlier recovery has restored. Check the data of the"
-                                + " cluster. To restore again: " + Mark.deletion(mark.name()));
-            }
-        }
-        return all;
-    }
-
-    /** A restore replaces the global state except legacy templates, and only the features that it has. */
-    private void removeLeftovers(Mark<RestoreMark> mark, SnapshotInfo next) {
-        RestoreMark attempt = mark.content().known().orElseThrow();
-        if (attempt.record() == null) {
-            return;
-        }
-        RestoreRecord failed = withIndices(attempt.record());
-        new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(failed)));
-        List<IndexDetails> left = LeftoverRule.of(
-                failed,
-                cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)),
-                cluster().ask(DataApi::dataStreams));
-        RestoredState features = new RestoredState(cluster(), at.restore(), failed);
-        if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
-            List<String> replaced = Features.systemIndices(at.spec(), next);
-            if (!replaced.containsAll(failed.coverage().system())) {
-                cluster().require(DataApi::resetFeatures);
-                requireNoUsers(failed.coverage().system().stream()
-                        .filter(index -> !replaced.contains(index))
-                        .toList());
-            }
-            cluster().require(DataApi::deleteLegacyTemplates);
-            new RestoredIndices(cluster()).delete(left);
-        }
-        failed.tuning().ifPresent(tuning -> tuning.undo(cluster()));
-        new Marks(cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
-    }
-
-    /** Some versions do not let the operator reset the feature security. */
-    private void requireNoUsers(List<String> unwanted) {
-        if (!at.spec().featureStates().contains("security")
-                && new RestoredIndices(cluster())
-                        .read(unwanted).stream().anyMatch(index -> index.name().startsWith(".security"))) {
-            throw new FailedException(
-                    SnapshotReason.IndexConflict,
-                    "the users that a failed attempt has restored could not be removed."
-                            + " Delete this ElasticCluster and its volume claims, and apply it again");
-        }
-    }
-
-    /**
-     * An attempt can be deleted before it has recorded its indices. Releases up to fd610463 kept such a record during later
-     * attempts, so the indices of its snapshot need not be its own.
-     */
-    private RestoreRecord withIndices(RestoreRecord failed) {
-        if (failed.made() != null) {
-            return failed;
-        }
-        DetectRestoreStart start = new DetectRestoreStart(
-                at.place().repository(),
-                failed.place().snapshot(),
-                failed.targets().keySet(),
-                Map.of(),
-                Set.of());
-        return failed.withRestored(
-                failed.recovery().isPresent() && start.detect(cluster(), true) instanceof RestoreStart.Started(var made)
-                        ? made
-                        : Map.of());
     }
 
     /** Filters are removed later, and mounts are awaited. */

@@ -84,6 +84,10 @@ record RestoreMark(
         return Mark.named(marks, name(restore), RestoreMark.class).require(RestoreMark::namesSnapshot);
     }
 
+    static boolean showsSuccess(Restore restore, Map<String, String> marks) {
+        return of(restore, marks).content().known().map(RestoreMark::succeeded).orElse(false);
+    }
+
     /** The marks of the Restores whose names have this beginning. */
     static Stream<Mark<RestoreMark>> each(Map<String, String> marks, String prefix) {
         return Mark.each(marks, "restore-" + prefix, RestoreMark.class, BoundedJson.Limit.MARK)

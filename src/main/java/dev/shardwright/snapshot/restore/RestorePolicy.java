@@ -27,6 +27,9 @@ sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolic
     /** Checks whether the restore can start, and plans its record. It is repeated until that is in the status. */
     RestoreRun.Checked prepare(RestoreRun at);
 
+    /** Runs when the workflow continues after a wait or a restart, until the documents are counted. */
+    default void resume(RestoreRun at) {}
+
     /** The request that starts the restore. */
     default NewRestore request(Restore restore, RestoreRecord record) {
         return NewRestore.of(restore.getSpec(), record.names());

@@ -45,10 +45,11 @@ record RestoreVerifier(
             CountTogether.of(all).forEach(some -> found.putAll(cluster.ask(api -> Reply.answer(some.run(api)))));
         }
         for (CountIndex index : all) {
-            // A test begins again after an error, and so sees a shard that was lost meanwhile.
+            // A test or a recovery begins again after an error, and so sees a shard that was lost meanwhile.
             found.computeIfAbsent(
                     index.name(),
                     name -> RestorePolicy.of(run.resource()).deletesIndices()
+                                    || record.recovery().isPresent()
                             ? cluster.ask(index::run)
                             : run.retry(() -> cluster.ask(index::run)));
         }

@@ -53,6 +53,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     public void run() {
         if (status().startedAt() == null && status().finishedAt() == null) {
             new RestorePreparation(run, references, clusters).check();
+        } else if (status().finishedAt() == null && isBefore(Step.PuttingBack)) {
+            RestorePolicy.of(run.resource()).resume(at(record()));
         }
         if (status().finishedAt() == null) {
             restore(record());
@@ -164,14 +166,10 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             run.write(report(record).compared(null));
             return;
         }
-        RestoreProgress progress = progress(record);
-        if (!progress.isDone()) {
-            throw new WaitingException(
-                    SnapshotReason.ShardsMissing,
-                    progress.allocationProblem().orElse("a primary shard is not started yet"));
+        Comparison comparison = compare(record);
+        if (!comparison.agrees() && comparison.reason() == SnapshotReason.NotCounted) {
+            comparison = compare(record); // A node can have left meanwhile.
         }
-        Comparison comparison =
-                new RestoreVerifier(run, references, clusters, at(record).cluster(), record).compare(progress);
         evidence(record).compared(comparison);
         List<Mismatch> all = comparison.forFile();
         boolean stored = !all.isEmpty() && objects.write(run.resource(), MismatchFile.of(run.resource(), all));
@@ -180,6 +178,16 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 comparison.agrees()
                         ? report(record).compared(result)
                         : report(record).differing(result, comparison.reason(), comparison.describe()));
+    }
+
+    private Comparison compare(RestoreRecord record) {
+        RestoreProgress progress = progress(record);
+        if (!progress.isDone()) {
+            throw new WaitingException(
+                    SnapshotReason.ShardsMissing,
+                    progress.allocationProblem().orElse("a primary shard is not started yet"));
+        }
+        return new RestoreVerifier(run, references, clusters, at(record).cluster(), record).compare(progress);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.recovery.RecoveryPause;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One attempt of a recovery, from the snapshot of a cluster with a past. */
 class RecoveryAttemptTest {
@@ -340,5 +342,26 @@ class RecoveryAttemptTest {
 
         assertThat(world.cluster.transientSettings).isEqualTo(paused);
         assertThat(paused.keySet()).containsAll(RecoveryPause.ONLY_PRIMARIES.keySet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"operations", "refresh", "count"})
+    void restartOfAllNodesDuringTheCountIsWaitedFor(String request) {
+        List<Boolean> paused = new ArrayList<>();
+        world.operator.before(request, () -> {
+            if (!paused.isEmpty() || !restored("a").allShardsStarted()) {
+                return;
+            }
+            restored("a").shards.set(0, FakeIndex.Shard.LOST);
+            world.cluster.transientSettings.clear();
+            world.cluster.clock.after(30_000, () -> {
+                paused.add(!world.cluster.transientSettings.isEmpty());
+                restored("a").shards.set(0, FakeIndex.Shard.STARTED);
+            });
+        });
+
+        endsWith("Verified");
+        assertThat(paused).containsExactly(true);
+        assertThat(world.cluster.transientSettings).isEmpty();
     }
 }

@@ -1,0 +1,102 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.steps.Mark;
+import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.workflow.FailedException;
+import dev.shardwright.workflow.WaitingException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Removes what earlier attempts of a recovery have left. Their marks have the UUIDs of their indices. */
+record FailedAttempts(RestoreRun at) {
+    /** @param next the snapshot that replaces them */
+    void remove(Map<String, String> marks, SnapshotInfo next) {
+        attempts(marks).forEach(mark -> removeLeftovers(mark, next));
+    }
+
+    /** An attempt whose mark is unreadable may have succeeded, or may have left indices and settings behind. */
+    private List<Mark<RestoreMark>> attempts(Map<String, String> marks) {
+        List<Mark<RestoreMark>> all = RestoreMark.each(
+                        marks, Restore.recoveryPrefix(at.spec().clusterRef().name()))
+                .toList();
+        for (Mark<RestoreMark> mark : all) {
+            if (mark.isUnreadable()) {
+                throw new WaitingException(
+                        SnapshotReason.MarkUnreadable,
+                        mark.problem()
+                                + ", so it is not known what an earlier recovery has restored. Check the data of the"
+                                + " cluster. To restore again: " + Mark.deletion(mark.name()));
+            }
+        }
+        return all;
+    }
+
+    /** A restore replaces the global state except legacy templates, and only the features that it has. */
+    private void removeLeftovers(Mark<RestoreMark> mark, SnapshotInfo next) {
+        RestoreMark attempt = mark.content().known().orElseThrow();
+        if (attempt.record() == null) {
+            return;
+        }
+        RestoreRecord failed = withIndices(attempt.record());
+        new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(failed)));
+        List<IndexDetails> left = LeftoverRule.of(
+                failed,
+                at.cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)),
+                at.cluster().ask(DataApi::dataStreams));
+        RestoredState features = new RestoredState(at.cluster(), at.restore(), failed);
+        if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
+            List<String> replaced = Features.systemIndices(at.spec(), next);
+            if (!replaced.containsAll(failed.coverage().system())) {
+                at.cluster().require(DataApi::resetFeatures);
+                requireNoUsers(failed.coverage().system().stream()
+                        .filter(index -> !replaced.contains(index))
+                        .toList());
+            }
+            at.cluster().require(DataApi::deleteLegacyTemplates);
+            new RestoredIndices(at.cluster()).delete(left);
+        }
+        failed.tuning().ifPresent(tuning -> tuning.undo(at.cluster()));
+        new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
+    }
+
+    /** Some versions do not let the operator reset the feature security. */
+    private void requireNoUsers(List<String> unwanted) {
+        if (!at.spec().featureStates().contains("security")
+                && new RestoredIndices(at.cluster())
+                        .read(unwanted).stream().anyMatch(index -> index.name().startsWith(".security"))) {
+            throw new FailedException(
+                    SnapshotReason.IndexConflict,
+                    "the users that a failed attempt has restored could not be removed."
+                            + " Delete this ElasticCluster and its volume claims, and apply it again");
+        }
+    }
+
+    /**
+     * An attempt can be deleted before it has recorded its indices. Releases up to fd610463 kept such a record during later
+     * attempts, so the indices of its snapshot need not be its own.
+     */
+    private RestoreRecord withIndices(RestoreRecord failed) {
+        if (failed.made() != null) {
+            return failed;
+        }
+        DetectRestoreStart start = new DetectRestoreStart(
+                at.place().repository(),
+                failed.place().snapshot(),
+                failed.targets().keySet(),
+                Map.of(),
+                Set.of());
+        return failed.withRestored(
+                failed.recovery().isPresent()
+                                && start.detect(at.cluster(), true) instanceof RestoreStart.Started(var made)
+                        ? made
+                        : Map.of());
+    }
+}
