@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -71,8 +72,12 @@ record ShrinkRule(CatalogEntry chosen) {
             return true;
         }
         return isBackupWithOtherPatterns(earlier)
-                && Amount.of(earlier, chosen.names()::contains)
-                        .isMuchMoreThan(earlier.isOfCluster() ? now : Amount.of(chosen, earlier.names()::contains));
+                && shared(earlier, chosen).isMuchMoreThan(earlier.isOfCluster() ? now : shared(chosen, earlier));
+    }
+
+    private static Amount shared(CatalogEntry snapshot, CatalogEntry other) {
+        Set<String> names = other.names();
+        return Amount.of(snapshot, names::contains);
     }
 
     /** Each comparison costs requests, so the steps back double until a larger one is found, and then halve. */
