@@ -3,6 +3,7 @@ package dev.shardwright.e2e.endurance;
 import dev.shardwright.e2e.harness.Drain;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.LocalObjects;
+import dev.shardwright.e2e.harness.PodProcesses;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -4,6 +4,7 @@ import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.LocalObjects;
+import dev.shardwright.e2e.harness.PodProcesses;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -99,11 +100,7 @@ record Losses(Installation shop, LocalKubernetes local, Cleanup cleanup, Backups
     }
 
     private void wipe(PodProcesses node) {
-        String volume = shop.api()
-                .get("persistentvolumeclaims", "data-" + node.pod())
-                .at("/spec/volumeName")
-                .asText();
-        String folder = new LocalObjects(shop.api().client()).folderOf(volume);
+        String folder = new LocalObjects(shop.api().client()).dataFolder(shop.api().namespace(), node.pod());
         List<PodProcesses> current = PodProcesses.of(shop.api().nodes().stream()
                 .filter(pod -> Pods.name(pod).equals(node.pod()))
                 .toList());

@@ -5,6 +5,7 @@ import dev.shardwright.checker.MasterView;
 import dev.shardwright.checker.StopRule;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.AuditLog;
+import dev.shardwright.e2e.harness.PodProcesses;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.witness.Witness;
 import io.fabric8.kubernetes.client.KubernetesClientException;

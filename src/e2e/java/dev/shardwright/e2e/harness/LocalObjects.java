@@ -17,7 +17,14 @@ public record LocalObjects(KubernetesClient client) {
                 .toList();
     }
 
-    public String folderOf(String volume) {
+    /** Where this machine has the data volume of an Elasticsearch node. */
+    public String dataFolder(String namespace, String pod) {
+        String volume = client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName("data-" + pod)
+                .require()
+                .getSpec()
+                .getVolumeName();
         return client.persistentVolumes()
                 .withName(volume)
                 .require()

@@ -1,8 +1,6 @@
-package dev.shardwright.e2e.endurance;
+package dev.shardwright.e2e.harness;
 
 import dev.shardwright.checker.Footprint;
-import dev.shardwright.e2e.harness.Command;
-import dev.shardwright.e2e.harness.Pods;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +13,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The processes of a pod of dev/cluster, which are processes of this machine. It works without the API server. */
-record PodProcesses(String pod, ProcessHandle sandbox, List<ProcessHandle> programs) {
+public record PodProcesses(String pod, ProcessHandle sandbox, List<ProcessHandle> programs) {
+
+    private static final String DATA = "/usr/share/elasticsearch/data";
+
+    /** Of a pod that runs. Skips the test on another Kubernetes. */
+    public static PodProcesses of(Cluster cluster, String pod) {
+        new LocalKubernetes().requireOneHost();
+        return of(List.of(cluster.pod(pod).orElseThrow())).getFirst();
+    }
 
     /** Those of the pods in which a program runs. */
-    static List<PodProcesses> of(List<Pod> pods) {
+    public static List<PodProcesses> of(List<Pod> pods) {
         Map<ProcessHandle, String> cgroups = ProcessHandle.allProcesses()
                 .collect(Collectors.toMap(process -> process, process -> read(process, "cgroup")));
         List<PodProcesses> running = new ArrayList<>();
@@ -34,18 +40,36 @@ record PodProcesses(String pod, ProcessHandle sandbox, List<ProcessHandle> progr
         return running;
     }
 
-    void kill() {
+    public void kill() {
         programs.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** Returns what resumes them. */
-    Runnable freeze() {
+    public Runnable freeze() {
         signal("STOP");
         return () -> signal("CONT");
     }
 
+    /** The Java processes of the container. None are left when it has ended. */
+    public List<ProcessHandle> jvms() {
+        return programs.stream()
+                .filter(process -> process.isAlive() && read(process, "comm").strip().equals("java"))
+                .toList();
+    }
+
+    /**
+     * Mounts the data volume read-only until the container ends. Files that are open stay writable, so Elasticsearch
+     * notices it with its next new file, or with its check of the file system, which runs every two minutes.
+     */
+    public void makeVolumeReadOnly() {
+        jvms().stream()
+                .findFirst()
+                .ifPresent(java -> whileAlive(
+                        java, "mount", "--namespace=" + java.pid(), "--no-mtab", "--bind", "-o", "ro", DATA, DATA));
+    }
+
     /** Adds rules of iptables to the network namespace of the pod. Returns what removes them. */
-    Runnable filter(List<String> rules) {
+    public Runnable filter(List<String> rules) {
         if (network(sandbox).equals(network(ProcessHandle.current()))) {
             throw new IllegalStateException(pod + " has no network of its own");
         }
@@ -54,7 +78,7 @@ record PodProcesses(String pod, ProcessHandle sandbox, List<ProcessHandle> progr
     }
 
     /** For a pod with one Java process. */
-    Footprint footprint() {
+    public Footprint footprint() {
         ProcessHandle java = programs.getFirst();
         String histogram = Command.run(
                 System.getProperty("java.home") + "/bin/jcmd", Long.toString(java.pid()), "GC.class_histogram");
