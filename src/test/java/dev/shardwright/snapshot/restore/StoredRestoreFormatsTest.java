@@ -26,6 +26,13 @@ class StoredRestoreFormatsTest {
     }
 
     @Test
+    void changesOfARecovery() {
+        Coverage coverage = StoredSamples.read("restore.coverage.recovery", Coverage.class);
+
+        assertThat(coverage.recovery().closed()).containsExactly("old");
+    }
+
+    @Test
     void compressedRecord() {
         assertThat(inStatus("restore.record.compressed"))
                 .isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));

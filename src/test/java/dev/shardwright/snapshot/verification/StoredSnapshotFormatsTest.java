@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeCatalog;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -118,6 +121,39 @@ class StoredSnapshotFormatsTest {
                 snapshot(List.of(), "hidden", "metadata.hidden.incomplete").metadata());
         assertThat(read.has(".alerts")).isTrue();
         assertThat(read.isComplete()).isFalse();
+    }
+
+    @Test
+    void notesInTheMetadata() {
+        Map<String, String> metadata =
+                Map.of(StoredSamples.text("metadata.notes.key"), StoredSamples.text("metadata.notes"));
+
+        assertThat(SnapshotNotes.in(metadata, Map.of()))
+                .contains(StoredSamples.read("metadata.notes", SnapshotNotes.class));
+    }
+
+    @Test
+    void notesInAMark() {
+        SnapshotNotes notes = StoredSamples.read("metadata.notes", SnapshotNotes.class);
+        Map<String, String> metadata = new TreeMap<>(Map.of("other", "x".repeat(600)));
+        FakeElasticsearch cluster = new FakeElasticsearch();
+
+        notes.store(metadata, FakeMarks.in(cluster));
+
+        assertWritten("metadata.notes.digest", metadata.get(SnapshotMetadata.NOTES));
+        assertWritten("metadata.notes", cluster.marks.get(StoredSamples.text("metadata.notes.mark")));
+        assertThat(SnapshotNotes.in(metadata, cluster.marks)).contains(notes);
+    }
+
+    @Test
+    void countWithLag() {
+        assertThat(StoredSamples.read("counts.lag", IndexCount.class).isExact()).isFalse();
+    }
+
+    @Test
+    void countOfAReplacedIndex() {
+        assertThat(StoredSamples.read("counts.replaced", IndexCount.class).wasReplaced())
+                .isTrue();
     }
 
     @Test
