@@ -7,6 +7,7 @@ import dev.shardwright.cluster.observation.CertificateWatch;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.plan.Plan;
@@ -150,6 +151,8 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             target));
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target(cluster, result, RunningNode.toPoll(result.seen())), mode);
+            monitor.watchNodes(
+                    id, result.uuid().isPresent() ? NodeProcess.inDoubt(id.getName(), result.seen()) : Map.of());
         }
     }
 

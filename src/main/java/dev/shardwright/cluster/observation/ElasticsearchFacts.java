@@ -17,6 +17,7 @@ import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,11 +32,18 @@ import java.util.Optional;
  * @param pollFailure the error of the last poll; empty if it succeeded
  * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds,
  *     and when no such change is requested any more
+ * @param ownAnswers what the nodes of {@link NodeProcess#inDoubt} have answered at their own addresses
  */
 public record ElasticsearchFacts(
-        Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
+        Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure, Map<NodeProcess, OwnAnswer> ownAnswers) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
+
+    /** The facts of polls alone. */
+    public ElasticsearchFacts(
+            Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure) {
+        this(known, pollFailure, stepFailure, Map.of());
+    }
 
     /** Facts without a failed change. */
     public ElasticsearchFacts(Optional<Known> known, Optional<PollFailure> pollFailure) {
@@ -285,13 +293,30 @@ public record ElasticsearchFacts(
         return pollFailure.filter(failure -> failure.problem() == FailureKind.NO_MASTER);
     }
 
+    /** Whether the last poll has succeeded, and has the node of this pod as a member. */
+    public boolean lists(Pod pod) {
+        return pollFailure.isEmpty()
+                && known.stream()
+                        .flatMap(facts -> facts.nodes().stream())
+                        .anyMatch(node -> node.name().equals(pod.getMetadata().getName()));
+    }
+
+    /** The last answer of the process that now runs in this pod; empty if it was not asked. */
+    public Optional<OwnAnswer> ownAnswerOf(Pod pod) {
+        return NodeProcess.of(pod).map(ownAnswers::get);
+    }
+
+    public ElasticsearchFacts withOwnAnswers(Map<NodeProcess, OwnAnswer> answers) {
+        return new ElasticsearchFacts(known, pollFailure, stepFailure, answers);
+    }
+
     ElasticsearchFacts with(Optional<StepFailure> failure) {
-        return new ElasticsearchFacts(known, pollFailure, failure);
+        return new ElasticsearchFacts(known, pollFailure, failure, ownAnswers);
     }
 
     /** A copy of these facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
-        return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure);
+        return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure, ownAnswers);
     }
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */

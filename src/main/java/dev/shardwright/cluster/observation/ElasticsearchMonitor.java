@@ -5,11 +5,13 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.Statistics;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
@@ -92,6 +94,14 @@ public final class ElasticsearchMonitor implements ElasticsearchSteps, AutoClose
                         id -> new ElasticsearchWatch(
                                 id, target, pollMode, factory, scheduler, clock, () -> reportChange(id)))
                 .configure(target, pollMode);
+    }
+
+    /** Sets the nodes of a polled cluster that are asked at their own addresses. It is cheap and idempotent too. */
+    public void watchNodes(ResourceID id, Map<NodeProcess, Endpoint> nodes) {
+        ElasticsearchWatch cluster = clusters.get(id);
+        if (cluster != null) {
+            cluster.watchNodes(nodes);
+        }
     }
 
     /** The current facts; {@link ElasticsearchFacts#NONE} for a cluster that is not polled or was not asked yet. */

@@ -4,6 +4,8 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +89,12 @@ final class ElasticsearchReader {
     /** The connection if there is one. Any thread may send requests over it. */
     synchronized Optional<ElasticsearchApi.Connection> opened() {
         return connection;
+    }
+
+    /** Asks one node about itself; empty if there is no connection. Any thread may call it. */
+    Optional<NodeHealth> healthOf(Endpoint node) {
+        Optional<ElasticsearchApi.Connection> api = opened();
+        return api.isPresent() ? Optional.of(api.get().healthOf(node)) : Optional.empty();
     }
 
     /** Closes the connection, and cancels requests in progress. */

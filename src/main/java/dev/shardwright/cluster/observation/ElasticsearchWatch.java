@@ -8,12 +8,14 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.Statistics;
+import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,6 +24,7 @@ final class ElasticsearchWatch {
     private final ResourceID cluster;
     private final ElasticsearchReader reader;
     private final StepRunner runner;
+    private final OwnAnswerWatch ownAnswers;
     private final PollScheduler scheduler;
     private final InstantSource clock;
     private final Runnable onChange;
@@ -45,6 +48,7 @@ final class ElasticsearchWatch {
         this.cluster = cluster;
         this.reader = new ElasticsearchReader(name, clock, factory);
         this.runner = new StepRunner(name, clock);
+        this.ownAnswers = new OwnAnswerWatch(cluster, reader::healthOf, scheduler, clock, onChange);
         this.scheduler = scheduler;
         this.clock = clock;
         this.onChange = onChange;
@@ -52,7 +56,7 @@ final class ElasticsearchWatch {
     }
 
     ElasticsearchFacts facts() {
-        return state.facts();
+        return state.facts().withOwnAnswers(ownAnswers.answers());
     }
 
     /** Uses the connection of the polls, and can run at the same time. */
@@ -71,12 +75,17 @@ final class ElasticsearchWatch {
         on(now -> now.configured(target, mode));
     }
 
+    void watchNodes(Map<NodeProcess, Endpoint> nodes) {
+        ownAnswers.watch(nodes);
+    }
+
     void request(List<ElasticsearchStep> steps) {
         on(now -> now.requested(steps, clock.instant()));
     }
 
     void end() {
         on(PollState::ended);
+        ownAnswers.watch(Map.of());
         synchronized (this) {
             timer.cancel();
         }

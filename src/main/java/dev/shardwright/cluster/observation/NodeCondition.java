@@ -150,7 +150,7 @@ public record NodeCondition(State state, String message) {
     }
 
     /** Kubernetes marks the pods of a host that does not report as not ready, and leaves the rest of their status. */
-    static boolean isOnSilentHost(Pod pod) {
+    public static boolean isOnSilentHost(Pod pod) {
         return isTrue("ContainersReady", pod)
                 && conditions(pod).stream()
                         .anyMatch(c -> "Ready".equals(c.getType())

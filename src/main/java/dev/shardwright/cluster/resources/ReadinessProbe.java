@@ -10,11 +10,23 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /** The readiness probe: a node is ready when it has joined a cluster with a master. */
 public final class ReadinessProbe {
     private static final int PERIOD_SECONDS = 3;
+    private static final List<String> SCRIPT = List.of("bash", PodPaths.REVISION + "/ready.sh");
+
+    /**
+     * The kernel accepts connections also for a process that hangs, so tcpSocket would succeed. This waits until
+     * Elasticsearch closes the connection, which a thread does that has no other work. Then read ends with 1.
+     */
+    private static final List<String> WAIT_FOR_PORT = List.of(
+            "bash",
+            "-c",
+            "exec 3</dev/tcp/127.0.0.1/" + Names.READINESS_PORT + " || exit 1; read -r -t 4 -u 3;"
+                    + " [ $? -le 1 ] || { echo 'Elasticsearch does not answer'; exit 1; }");
 
     private ReadinessProbe() {}
 
@@ -54,6 +66,14 @@ public final class ReadinessProbe {
                 && Labels.annotation(pod, Labels.VERSION)
                         .filter(ReadinessPort::listensOnlyOnLoopback)
                         .isPresent();
+    }
+
+    /** Whether the probe fails while the node hangs. That is unknown for the probes of users. */
+    public static boolean waitsForAnswer(Pod pod) {
+        return of(pod.getSpec())
+                .map(Probe::getExec)
+                .filter(exec -> WAIT_FOR_PORT.equals(exec.getCommand()) || SCRIPT.equals(exec.getCommand()))
+                .isPresent();
     }
 
     private static Optional<Probe> of(PodSpec pod) {

@@ -15,6 +15,7 @@ import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
+import dev.shardwright.elasticsearch.network.Connections;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
@@ -108,6 +109,14 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     @Override
     public Reply<ClusterHealth> health() {
         return client.ask(Request.get(HEALTH, ClusterHealth.class, health -> health));
+    }
+
+    @Override
+    public NodeHealth healthOf(Endpoint node) {
+        return new NodeHealthReader(
+                        path -> client.askOnly(node, Request.get(path, JsonNode.class, answer -> answer)),
+                        () -> Connections.areAcceptedBy(node))
+                .read();
     }
 
     @Override

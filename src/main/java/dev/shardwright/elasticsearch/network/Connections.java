@@ -5,7 +5,11 @@ import dev.shardwright.certificates.TlsTrust.UnreadableCertificateException;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.elasticsearch.target.Trust;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -162,6 +166,18 @@ public final class Connections {
                     new DefaultClientTlsStrategy(trust.context(), HostnameVerificationPolicy.CLIENT, trust.verifier()));
         }
         return pool.build();
+    }
+
+    /** Whether a port accepts a connection. A time-out of the HTTP client does not tell that from a silent TLS handshake. */
+    public static boolean areAcceptedBy(Endpoint node) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(node.address().orElse(node.hostName()), node.port()),
+                    CONNECT.toMillisecondsIntBound());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     public CloseableHttpClient client() {

@@ -17,6 +17,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
@@ -224,6 +225,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<Done> reloadSecureSettings(String nodeName) {
         return reply("reload", new Done());
+    }
+
+    @Override
+    public NodeHealth healthOf(Endpoint node) {
+        return new NodeHealth(NodeHealth.State.ANSWERS);
     }
 
     @Override
