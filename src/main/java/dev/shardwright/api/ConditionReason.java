@@ -1,5 +1,7 @@
 package dev.shardwright.api;
 
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.kubernetes.errors.Unreadable;
 import static dev.shardwright.api.ConditionType.Bootstrapped;
 import static dev.shardwright.api.ConditionType.CapacityAtRisk;
 import static dev.shardwright.api.ConditionType.CredentialsValid;
@@ -73,6 +75,16 @@ public enum ConditionReason implements Reason {
             "pods cannot be created or cannot start; the message begins with the cause",
             "see the message, and [nodes that do not start](troubleshooting.md#a-pod-is-pending-or-crashes). When you correct"
                     + " the spec, the operator replaces pods in which Elasticsearch never ran"),
+    NodeUnhealthy(
+            Stalled,
+            "True",
+            "a node runs, but serves nothing: it hangs, or its volume takes no writes",
+            "run the command in the message. See [NodesMissing](runbooks/NodesMissing.md)"),
+    NodeSuspended(
+            Stalled,
+            "True",
+            "a user has stopped a node, to [repair a shard](repair-a-shard.md) on its volume. The spec is not applied meanwhile",
+            "when the repair is done, run the command in the message"),
     TrialFailed(
             Stalled,
             "True",
@@ -128,7 +140,8 @@ public enum ConditionReason implements Reason {
     NoProgress(
             Stalled,
             "True",
-            "the cluster does not match its spec or does not answer, and has made no [progress](waits.md#when-a-wait-becomes-stalled) for 14 minutes",
+            "for a minute, the cluster has not served or has lacked a member, and nothing is under way that would end this. Or it has made no"
+ + " [progress](waits.md#when-a-wait-becomes-stalled) towards its spec for 14 minutes",
             "the message says what it waits for"),
     NodesNotReady(
             Stalled,
@@ -220,12 +233,17 @@ public enum ConditionReason implements Reason {
             "False",
             "pods wait for a host, a volume or an image, or terminate late. This often ends by itself, for example when an autoscaler adds a host",
             "see the message. After at most ten minutes, `Stalled` is True"),
+    Disrupted(
+            Stalled,
+            "False",
+            "the cluster does not serve all requests, or has lost a member. This may still end by itself",
+            "see the message. If no node starts and no shard recovers, `Stalled` is True a minute later"),
     ActionRecommended(
             Stalled,
             "False",
             "nothing blocks the operator, but something needs attention: backups, a certificate, disk space, or replicas that Elasticsearch does not allocate",
             "see the message"),
-    NoActionNeeded(Stalled, "False", "there is no problem, or the operator is working on it", "no action needed"),
+    NoActionNeeded(Stalled, "False", "there is no problem, or the cluster serves while the operator works on it", "no action needed"),
 
     AllNodesReady(
             Ready,
@@ -239,13 +257,13 @@ public enum ConditionReason implements Reason {
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
             "the message says how many have moved, and what happens next. See [takeover](takeover.md#while-spectakeover-is-set)"),
     Recovering(
-            Ready,
+ Set.of(Ready, Stalled),
             "False",
-            "the cluster has formed on empty volumes, and the data of `spec.restoreFrom` is not back yet",
+            "the cluster began on empty volumes, and the data of `spec.restoreFrom` is not back yet",
             "wait, unless it is Stalled: the message has the progress"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
-            Ready,
+ Set.of(Ready, Stalled),
             "False",
             "the cluster does not answer or lacks shards, because nodes restart or start as planned, for example the only node",
             "wait. If a node does not come back, `Stalled` says why"),

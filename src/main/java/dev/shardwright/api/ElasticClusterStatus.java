@@ -70,7 +70,14 @@ public record ElasticClusterStatus(
         @JsonPropertyDescription(
                 "What a recovery would bring back if the cluster were lost now. Absent during a recovery,"
                         + " and if the cluster has neither spec.restoreFrom nor a writable SnapshotRepository.")
-        RecoveryPoint recoveryPoint)
+        RecoveryPoint recoveryPoint,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("All problems, waits and advice, the most urgent first; at most 20. The condition Stalled has the first.")
+        List<FindingStatus> findings,
+
+        @JsonPropertyDescription("true while the cluster is not ready only because nodes restart or start as planned.")
+        Boolean plannedChange)
         implements HasConditions {
 
     public ElasticClusterStatus {
@@ -79,6 +86,7 @@ public record ElasticClusterStatus(
         autoscaling = Copies.of(autoscaling);
         certificates = Copies.of(certificates);
         conditions = Copies.of(conditions);
+        findings = Copies.of(findings);
     }
 
     /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */

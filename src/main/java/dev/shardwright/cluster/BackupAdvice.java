@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import java.util.stream.Stream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RestoreFrom;
@@ -15,24 +16,25 @@ import java.util.Optional;
 final class BackupAdvice {
     private BackupAdvice() {}
 
-    static Optional<String> of(
+    static List<String> of(
             ElasticCluster cluster,
             Optional<String> uuid,
             List<SnapshotRepository> repositories,
             Optional<RecoveryPoint> point) {
         Optional<RestoreFrom> from = Optional.ofNullable(cluster.getSpec().restoreFrom());
-        return repositories.stream()
+        Stream<String> ofOthers = repositories.stream()
                 .filter(repository -> !repository.getSpec().readOnly())
                 .flatMap(repository -> EarlierSnapshots.in(repository)
                         .filter(earlier -> uuid.equals(Optional.ofNullable(earlier.foundBy())) && !earlier.succeeded())
                         .flatMap(earlier -> about(earlier, repository))
-                        .stream())
-                .findFirst()
-                .or(() -> repositories.stream()
-                        .flatMap(repository -> aboutDoubt(repository, from).stream())
-                        .findFirst())
-                .or(() -> from.flatMap(wanted -> forNextTime(wanted, repositories)))
-                .or(() -> point.map(RecoveryPoint::action));
+                        .stream());
+        return Stream.of(
+                        ofOthers,
+                        repositories.stream().flatMap(repository -> aboutDoubt(repository, from).stream()),
+                        from.flatMap(wanted -> forNextTime(wanted, repositories)).stream(),
+                        point.map(RecoveryPoint::action).stream())
+                .flatMap(advice -> advice)
+                .toList();
     }
 
     private static Optional<String> aboutDoubt(SnapshotRepository repository, Optional<RestoreFrom> from) {

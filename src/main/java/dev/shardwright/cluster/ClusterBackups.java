@@ -71,7 +71,7 @@ public record ClusterBackups(
                         ConditionReason.RecoveryBlocked,
                         "spec.restoreFrom: " + step.status().message()));
         return new StatusAdditions(
-                Optional.of(step.status()), Optional.empty(), problem, Optional.empty(), Optional.empty());
+                Optional.of(step.status()), Optional.empty(), problem, List.of(), Optional.empty());
     }
 
     private Step act(ReconcileResult result, RecoveryRule rule) {

@@ -121,7 +121,7 @@ final class ClusterWiring implements AutoCloseable {
                         settings.reloadSecureSettings()),
                 executor,
                 result -> backups.follow(result, references.repositories(result.cluster()))
-                        .orAdvice(Optional.of(OptionalPermission.LostVolumes.missing())
+                        .withAdvice(Optional.of(OptionalPermission.LostVolumes.missing())
                                 .filter(any -> !lostVolumes.isSufficient(result.cluster(), result.now()))),
                 watches);
         reconciliation = new Reconciliation(steps, this::plan);

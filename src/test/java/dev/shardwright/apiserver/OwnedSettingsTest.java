@@ -293,7 +293,7 @@ class OwnedSettingsTest extends OperatorTest {
                     null,
                     null,
                     null,
-                    null));
+                    null, null, null));
             return c;
         });
     }

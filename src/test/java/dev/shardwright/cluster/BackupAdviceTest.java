@@ -38,8 +38,7 @@ class BackupAdviceTest {
                                 Optional.of(Fixtures.UUID),
                                 List.of(repository("backups", false, "")),
                                 point("action: add orders"))
-                        .orElseThrow())
-                .startsWith("remove spec.restoreFrom.snapshot");
+                        ).containsExactly("remove spec.restoreFrom.snapshot: the next recovery would go back to old", "add orders");
     }
 
     @Test
@@ -68,12 +67,12 @@ class BackupAdviceTest {
     }
 
     private static String advice(String restoreFrom, SnapshotRepository... repositories) {
-        return BackupAdvice.of(
+        return String.join("; ", BackupAdvice.of(
                         Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: " + restoreFrom + "}}\n"),
                         Optional.of(Fixtures.UUID),
                         List.of(repositories),
                         Optional.empty())
-                .orElse("");
+                );
     }
 
     private static SnapshotRepository repository(String name, boolean readOnly, String status) {

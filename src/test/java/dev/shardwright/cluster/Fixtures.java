@@ -151,7 +151,7 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null));
+                null, null, null));
         return cluster;
     }
 
@@ -177,7 +177,7 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null));
+                null, null, null));
         return cluster;
     }
 
@@ -200,7 +200,7 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null));
+                null, null, null));
         return cluster;
     }
 

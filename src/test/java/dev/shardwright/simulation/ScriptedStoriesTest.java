@@ -116,7 +116,7 @@ class ScriptedStoriesTest {
                         null,
                         null,
                         null,
-                        null)));
+                        null, null, null)));
         return copy;
     }
 

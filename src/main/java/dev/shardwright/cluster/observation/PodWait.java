@@ -84,9 +84,9 @@ public record PodWait(Cause cause, String message, Instant until) {
                         : "");
     }
 
-    /** The times at which the message or the condition changes. */
-    public Stream<Instant> deadlines() {
-        return cause == Cause.TERMINATION ? Stream.of(until.minus(TERMINATION).plus(OVERDUE), until) : Stream.of(until);
+    /** When a pod that terminates is late; empty for other waits. */
+    public Optional<Instant> lateFrom() {
+        return Optional.of(until.minus(TERMINATION).plus(OVERDUE)).filter(any -> cause == Cause.TERMINATION);
     }
 
     /** The time of deletion is the end of the grace period. It is the time of creation until the cache has the deletion. */

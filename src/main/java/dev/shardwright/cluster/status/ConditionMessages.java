@@ -41,11 +41,6 @@ final class ConditionMessages {
                 + (left > 0 ? "; " + left + " more in status.plan" : "");
     }
 
-    /** Whether a text of {@link #of(List)} is about this node. */
-    static boolean names(String message, NodePlan node) {
-        return Stream.of(": ", ", ", " and ").anyMatch(next -> message.contains(node.node() + next));
-    }
-
     /** A message about the cluster with the nodes that are not in it. In a cluster that has formed, they are the cause. */
     static String withMissing(ReconcileResult report, String message) {
         if (report.missing().isEmpty()) {

@@ -33,9 +33,9 @@ public final class EventReport {
     /** Creates the events for the differences between two statuses. */
     public void write(
             ElasticCluster cluster, Optional<ElasticClusterStatus> before, ElasticClusterStatus after, Instant now) {
-        changedConditions(before.map(ElasticClusterStatus::conditions).orElse(List.of()), after.conditions())
+        changedConditions(before, after)
                 .forEach(condition ->
-                        events.write(cluster, type(condition), condition::getReason, condition.getMessage(), now));
+                        events.write(cluster, type(condition, after), condition::getReason, condition.getMessage(), now));
         TrialReport.skipped(before.map(ElasticClusterStatus::trials).orElse(List.of()), after.trials())
                 .forEach(message -> events.write(cluster, EventWriter.Type.Warning, TrialReport.SKIPPED, message, now));
         scaled(before.map(ElasticClusterStatus::autoscaling).orElse(List.of()), after.autoscaling())
@@ -64,28 +64,29 @@ public final class EventReport {
     }
 
     /** The conditions whose change needs an event. */
-    static List<Condition> changedConditions(List<Condition> before, List<Condition> after) {
+    static List<Condition> changedConditions(Optional<ElasticClusterStatus> before, ElasticClusterStatus after) {
         List<Condition> changed = new ArrayList<>();
-        for (Condition condition : after) {
-            Optional<Condition> earlier = Conditions.find(before, condition.getType());
+        for (Condition condition : after.conditions()) {
+            Optional<Condition> earlier = before.flatMap(status -> Conditions.find(status.conditions(), condition.getType()));
             boolean same = earlier.filter(e -> e.getStatus().equals(condition.getStatus())
                             && e.getReason().equals(condition.getReason())
-                            && type(e) == type(condition))
+                            && type(e, before.orElseThrow()) == type(condition, after))
                     .isPresent();
-            if (!same && needsEvent(condition, earlier)) {
+            boolean leavesPlan = before.filter(PlannedChange::isIn).isPresent() && !isRequested(condition, after);
+if (!same && needsEvent(condition, earlier, leavesPlan)) {
                 changed.add(condition);
             }
         }
         return changed;
     }
 
-    private static boolean needsEvent(Condition condition, Optional<Condition> earlier) {
+    private static boolean needsEvent(Condition condition, Optional<Condition> earlier, boolean leavesPlan) {
         return switch (ConditionType.valueOf(condition.getType())) {
             case Ready ->
                 condition.getStatus().equals("True")
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent()
                         || ConditionReason.HealthRed.isOf(condition)
-                        || (earlier.filter(PlannedChange::isItsCondition).isPresent() && !isRequested(condition));
+                        || leavesPlan;
             case Stalled ->
                 condition.getStatus().equals("True")
                         || earlier.filter(e -> e.getStatus().equals("True")).isPresent();
@@ -96,12 +97,12 @@ public final class EventReport {
         };
     }
 
-    static EventWriter.Type type(Condition condition) {
+    static EventWriter.Type type(Condition condition, ElasticClusterStatus status) {
         boolean isTrue = condition.getStatus().equals("True");
         boolean bad =
                 switch (ConditionType.valueOf(condition.getType())) {
                     case Stalled, CapacityAtRisk, Overridden -> isTrue;
-                    case Ready -> !isTrue && !isRequested(condition);
+                    case Ready -> !isTrue && !isRequested(condition, status);
                     case CredentialsValid, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
                     case Bootstrapped -> false;
                 };
@@ -109,8 +110,8 @@ public final class EventReport {
     }
 
     /** Whether the cluster is not ready because of a change that the user has made. */
-    private static boolean isRequested(Condition ready) {
-        return PlannedChange.isItsCondition(ready)
+    private static boolean isRequested(Condition ready, ElasticClusterStatus status) {
+        return PlannedChange.isIn(status)
                 || ConditionReason.Hibernating.isOf(ready)
                 || ConditionReason.Hibernated.isOf(ready);
     }

@@ -28,52 +28,58 @@ final class KubernetesWaits {
 
     private KubernetesWaits() {}
 
-    /** The first kind of wait that has lasted too long. */
-    static Optional<Problem> overdue(ReconcileResult report) {
+    static Stream<Finding> overdue(ReconcileResult report) {
         return Stream.of(Cause.TERMINATION, Cause.VOLUME, Cause.CONTAINERS, Cause.HOST)
-                .flatMap(cause -> overdue(report, cause).stream())
-                .findFirst()
-                .or(() -> failedResize(report));
+                .flatMap(cause -> Finding.ofNodes(
+                        report,
+                        reason(cause),
+                        node -> waitOf(report, node).filter(wait -> wait.cause() == cause).map(PodWait::until),
+                        nodes -> cause == Cause.VOLUME && nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume)
+                                ? Advice.join(ConditionMessages.of(nodes), OTHER_CLASS)
+                                : ConditionMessages.of(nodes)));
     }
 
     /** What may still end by itself. */
-    static Optional<Problem> pending(ReconcileResult report) {
-        List<NodePlan> nodes = report.plan().nodes().stream()
-                .filter(node -> !node.message().isEmpty())
-                .filter(node -> waitOf(report, node)
-                        .filter(wait -> wait.cause() != Cause.TERMINATION
-                                || !wait.message().isEmpty())
-                        .isPresent())
-                .toList();
-        if (!nodes.isEmpty()) {
-            return Optional.of(new Problem(ConditionReason.PodsPending, ConditionMessages.of(nodes)));
-        }
-        List<Growth> failing =
-                report.growing().stream().filter(g -> g.error().isPresent()).toList();
-        return failing.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        ConditionReason.ActionRecommended,
-                        "a resize has failed and is tried again: " + describe(failing)));
+    static Stream<Finding> pending(ReconcileResult report) {
+        return Finding.ofNodes(
+                report,
+                ConditionReason.PodsPending,
+                node -> waitOf(report, node)
+                        .filter(wait -> wait.cause() == Cause.TERMINATION || !node.message().isEmpty())
+                        .map(wait -> wait.lateFrom().orElse(Finding.AT_ONCE)),
+                ConditionMessages::of);
+    }
+
+    static Stream<Finding> failedResize(ReconcileResult report) {
+        List<Growth> failing = failing(report);
+        return firstDeadline(failing).stream()
+                .map(deadline -> new Finding(
+                        ConditionReason.VolumeResizeFailed,
+                        Finding.CLUSTER,
+                        deadline,
+                        Advice.join(
+                                "volumes do not grow: " + describe(failing),
+                                "Correct the cause, or set storage.size back. If the driver enlarges only volumes that"
+                                        + " no pod uses, set hibernate: true until this condition is False")));
+    }
+
+    static Stream<Finding> repeatedResize(ReconcileResult report) {
+        List<Growth> failing = failing(report);
+        return Finding.advice(firstDeadline(failing).filter(report.now()::isBefore).stream()
+                .map(any -> "a resize has failed and is tried again: " + describe(failing)));
     }
 
     /** Whether a failing node only waits for an image. The kubelet may hide a reported cause behind its back-off message. */
     static boolean mayStillStart(ReconcileResult report, NodePlan node) {
         return waitOf(report, node).isPresent()
-                && report.reportedStall()
-                        .filter(ConditionReason.NodesFailing::isOf)
-                        .filter(stall -> ConditionMessages.names(stall.getMessage(), node))
-                        .isEmpty();
+                && (report.reportedStall().isEmpty() || !report.wasFound(StatusCheck.FailingNode, node.node()));
     }
 
-    static Stream<Instant> deadlines(ReconcileResult report) {
-        return Stream.concat(
-                report.plan().nodes().stream()
-                        .flatMap(node -> waitOf(report, node).stream())
-                        .flatMap(PodWait::deadlines),
-                report.growing().stream()
-                        .flatMap(growth -> growth.error().stream())
-                        .map(ResizeError::until));
+    /** A node whose lost volume the operator is going to replace needs no user. */
+    static boolean getsNewVolume(NodePlan node) {
+        return node.replacement()
+                .filter(r -> r.phase() == VolumeReplacement.Phase.DELAY || r.phase() == VolumeReplacement.Phase.DELETE)
+                .isPresent();
     }
 
     static String describe(List<Growth> volumes) {
@@ -85,28 +91,13 @@ final class KubernetesWaits {
                 MOST_VOLUMES);
     }
 
-    private static Optional<Problem> overdue(ReconcileResult report, Cause cause) {
-        List<NodePlan> nodes = report.plan().nodes().stream()
-                .filter(node -> waitOf(report, node)
-                        .filter(wait -> wait.cause() == cause && report.now().isAfter(wait.until()))
-                        .isPresent())
-                .toList();
-        if (nodes.isEmpty()) {
-            return Optional.empty();
-        }
-        String message = ConditionMessages.of(nodes);
-        return Optional.of(
-                switch (cause) {
-                    case HOST -> new Problem(ConditionReason.NodesUnschedulable, message);
-                    case CONTAINERS -> new Problem(ConditionReason.NodesFailing, message);
-                    case TERMINATION -> new Problem(ConditionReason.PodsNotTerminating, message);
-                    case VOLUME ->
-                        new Problem(
-                                ConditionReason.VolumeUnavailable,
-                                nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume)
-                                        ? Advice.join(message, OTHER_CLASS)
-                                        : message);
-                });
+    private static ConditionReason reason(Cause cause) {
+        return switch (cause) {
+            case HOST -> ConditionReason.NodesUnschedulable;
+            case CONTAINERS -> ConditionReason.NodesFailing;
+            case TERMINATION -> ConditionReason.PodsNotTerminating;
+            case VOLUME -> ConditionReason.VolumeUnavailable;
+        };
     }
 
     private static boolean neverHadAVolume(NodePlan node) {
@@ -118,28 +109,16 @@ final class KubernetesWaits {
                 .isPresent();
     }
 
-    private static Optional<Problem> failedResize(ReconcileResult report) {
-        List<Growth> failed = report.growing().stream()
-                .filter(growth -> growth.error()
-                        .filter(e -> report.now().isAfter(e.until()))
-                        .isPresent())
-                .toList();
-        return failed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        ConditionReason.VolumeResizeFailed,
-                        Advice.join(
-                                "volumes do not grow: " + describe(failed),
-                                "Correct the cause, or set storage.size back. If the driver enlarges only volumes that"
-                                        + " no pod uses, set hibernate: true until this condition is False")));
+    private static List<Growth> failing(ReconcileResult report) {
+        return report.growing().stream().filter(growth -> growth.error().isPresent()).toList();
     }
 
-    /** A node whose lost volume the operator is going to replace needs no user. */
+    private static Optional<Instant> firstDeadline(List<Growth> volumes) {
+        return volumes.stream().flatMap(growth -> growth.error().stream()).map(ResizeError::until).min(Comparator.naturalOrder());
+    }
+
     private static Optional<PodWait> waitOf(ReconcileResult report, NodePlan node) {
-        boolean heals = node.replacement()
-                .filter(r -> r.phase() == VolumeReplacement.Phase.DELAY || r.phase() == VolumeReplacement.Phase.DELETE)
-                .isPresent();
-        return heals || node.state() == NodeCondition.State.Member
+        return getsNewVolume(node) || node.state() == NodeCondition.State.Member
                 ? Optional.empty()
                 : node.view().pod().flatMap(pod -> PodWait.of(pod, report.seen(), report.now()));
     }

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.plan.checks.MasterMajority;
+import java.util.stream.Stream;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -28,36 +30,35 @@ final class NoProgress {
 
     private NoProgress() {}
 
-    static boolean isItsCondition(Condition stalled) {
-        return stalled.getMessage().contains(DURATION);
+    static boolean wasFound(ReconcileResult report) {
+        return Stream.of(ConditionReason.NoProgress, ConditionReason.ShardsNotAllocated)
+                .anyMatch(reason -> report.found(StatusCheck.Standstill, reason).isPresent());
     }
 
-    static Optional<Problem> of(ReconcileResult report) {
-        if (deadline(report).filter(report.now()::isAfter).isEmpty()) {
-            return Optional.empty();
-        }
-        return report.reportedStall()
-                .filter(stall -> isItsCondition(stall) && knowsLessThan(stall, report))
-                .map(stall -> new Problem(ConditionReason.valueOf(stall.getReason()), stall.getMessage()))
-                .or(() -> Optional.of(diagnosis(report)));
-    }
-
-    static Optional<Instant> deadline(ReconcileResult report) {
-        return report.lastProgress().map(last -> last.plus(LIMIT));
+    static Stream<Finding> of(ReconcileResult report) {
+        return report.lastProgress().map(last -> last.plus(LIMIT)).stream()
+                .map(deadline -> report.found(StatusCheck.Standstill, ConditionReason.ShardsNotAllocated)
+                        .filter(any -> !report.now().isBefore(deadline) && readsShards(report))
+                        .orElseGet(() -> diagnosis(report, Finding.CLUSTER, deadline, DURATION)));
     }
 
     /** After a step or a start of the operator, shards and their explanation must first be read again. */
-    private static boolean knowsLessThan(Condition stall, ReconcileResult report) {
+    private static boolean readsShards(ReconcileResult report) {
         boolean reading = report.seen().elasticsearch().pollFailure().isEmpty()
                 && (report.facts().isEmpty() || Progress.isBlocked(report, Set.of(NodeRule.ClusterStateUnknown)));
-        return ConditionReason.ShardsNotAllocated.isOf(stall)
-                && (reading || (isAboutShards(report) && explanation(report).isEmpty()));
+        return reading || (isAboutShards(report) && explanation(report).isEmpty());
     }
 
-    private static Problem diagnosis(ReconcileResult report) {
+    /**
+     * All that is known about a wait, the most likely cause first.
+     *
+     * @param verdict why it needs a user
+     */
+    static Finding diagnosis(ReconcileResult report, String subject, Instant deadline, String verdict) {
         Condition reconciling = StatusReport.reconciling(report);
         List<String> parts = new ArrayList<>();
-        if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
+        report.doubt().map(MasterMajority::message).ifPresent(parts::add);
+if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             parts.add(report.plan().bootstrap().message());
         }
         if (report.facts().isEmpty()) {
@@ -86,11 +87,11 @@ final class NoProgress {
         if (parts.isEmpty()) {
             parts.add(ReadyCondition.of(report).getMessage());
         }
-        // A long message loses its end, and must still be recognized.
-        parts.add(1, DURATION);
-        return new Problem(
+        // A long message loses its end.
+ parts.add(1, verdict);
+ return new Finding(
                 isAboutShards(report) ? ConditionReason.ShardsNotAllocated : ConditionReason.NoProgress,
-                String.join("; ", parts));
+                subject, deadline, String.join("; ", parts));
     }
 
     /** If a node is missing, its shards are only a consequence. */

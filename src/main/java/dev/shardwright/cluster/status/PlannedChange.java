@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodePlanStatus;
@@ -32,8 +33,16 @@ final class PlannedChange {
 
     private PlannedChange() {}
 
-    static boolean isItsCondition(Condition ready) {
-        return ready.getMessage().startsWith(BEGINNING);
+    /** Whether a status says so. One without the field says it only for a downtime. */
+    static boolean isIn(ElasticClusterStatus status) {
+        return Boolean.TRUE.equals(status.plannedChange())
+                || status.conditions().stream().anyMatch(ConditionReason.PlannedDowntime::isOf);
+    }
+
+    /** Whether the condition Ready has no other cause. */
+    static boolean isOnlyCause(ReconcileResult report) {
+        Condition ready = ReadyCondition.of(report);
+        return ConditionReason.PlannedDowntime.isOf(ready) || (ConditionReason.NodesMissing.isOf(ready) && explains(report));
     }
 
     static boolean explains(ReconcileResult report) {
@@ -41,7 +50,7 @@ final class PlannedChange {
         if (before.isEmpty() || report.reportedStall().isPresent() || hasLostOldNode(report)) {
             return false;
         }
-        boolean continues = isItsCondition(before.get()) || hadNoCluster(before.get());
+        boolean continues = isIn(report.cluster().getStatus()) || hadNoCluster(before.get());
         if (!continues && !before.get().getStatus().equals("True")) {
             return false;
         }
@@ -63,7 +72,7 @@ final class PlannedChange {
     /** When the last node has had enough time to open its shards; empty if the status does not wait for that. */
     static Optional<Instant> deadline(ReconcileResult report) {
         boolean waits = Conditions.find(report.cluster(), ConditionType.Ready.name())
-                .filter(ready -> isItsCondition(ready) || hadNoCluster(ready))
+                .filter(ready -> isIn(report.cluster().getStatus()) || hadNoCluster(ready))
                 .isPresent();
         if (!waits) {
             return Optional.empty();

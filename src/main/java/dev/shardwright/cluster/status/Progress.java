@@ -91,6 +91,15 @@ final class Progress {
                         .isPresent();
     }
 
+    /** Whether the operator takes a step for a node or tries its template, or no node is left that waits. */
+    static boolean appliesSpec(ReconcileResult report) {
+        return report.plan().nodes().stream().allMatch(NodePlan::isDone)
+                || report.hibernates()
+                || report.plan().nodes().stream()
+                        .filter(node -> node.intent() != Intent.Keep)
+                        .anyMatch(node -> node.isAboutToStop() || node.blockedBy().map(NodeRule.TrialNotPassed::equals).orElse(true));
+    }
+
     static boolean waitsForShards(ReconcileResult report) {
         return waitsForRecoveries(report)
                 || isBlocked(report, Set.of(NodeRule.DrainInProgress))

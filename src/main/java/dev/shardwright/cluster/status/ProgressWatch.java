@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.util.stream.Collectors;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.kubernetes.Timestamps;
@@ -18,13 +19,15 @@ import java.util.stream.Stream;
  * started estimates it from the times in the conditions and in the pods.
  */
 public final class ProgressWatch {
-    /** The first facts after a start of the operator look like progress. */
+    /** The first facts after a start of the operator, or after an edit, look like progress. */
     private static final Duration FIRST_FACTS = Duration.ofSeconds(30);
 
     /** Moves of shards leave no time in Kubernetes. So an operator watches for this long before it reports a new stall. */
     private static final Duration FIRST_LOOK = Duration.ofMinutes(2);
 
     private boolean isFirstResult = true;
+
+    private Map<String, Instant> unattended = Map.of();
 
     /** The current wait; empty for a cluster that waits for nothing. */
     private Optional<Wait> current = Optional.empty();
@@ -37,8 +40,12 @@ public final class ProgressWatch {
      */
     private record Wait(Long generation, Instant countsFrom, Instant lastProgress, Map<String, Long> highest) {}
 
-    /** Adds the time of the last progress to the result of a reconcile, if the cluster waits. */
-    public ReconcileResult follow(ReconcileResult report) {
+    /** Adds the times of an outage and of the last progress to the result of a reconcile, if the cluster waits. */
+    public ReconcileResult follow(ReconcileResult result) {
+        Map<String, Instant> earlier = unattended;
+        unattended = Outage.unattended(result).stream()
+                .collect(Collectors.toUnmodifiableMap(subject -> subject, subject -> earlier.getOrDefault(subject, result.now())));
+        ReconcileResult report = result.withUnattended(unattended);
         if (!Progress.isAwaited(report)) {
             remember(Optional.empty());
             return report;
@@ -46,11 +53,19 @@ public final class ProgressWatch {
         Long generation = report.cluster().getMetadata().getGeneration();
         Instant now = report.now();
         Wait before = (isFirstResult ? resumed(report) : current)
-                .filter(wait -> Objects.equals(wait.generation(), generation))
+                .flatMap(wait -> Objects.equals(wait.generation(), generation) ? Optional.of(wait) : afterEdit(wait, report))
                 .orElseGet(() -> new Wait(generation, now, now, Map.of()));
         Wait after = next(before, report);
         remember(Optional.of(after));
         return report.withProgress(after.lastProgress());
+    }
+
+    /** An edit that cannot be applied is no progress, although it changes the marks. */
+    private static Optional<Wait> afterEdit(Wait wait, ReconcileResult report) {
+        boolean removesCause = report.wasTrue(ConditionType.Stalled) && !NoProgress.wasFound(report);
+        return removesCause || Progress.appliesSpec(report)
+                ? Optional.empty()
+                : Optional.of(new Wait(report.cluster().getMetadata().getGeneration(), report.now().plus(FIRST_FACTS), wait.lastProgress(), Map.of()));
     }
 
     private void remember(Optional<Wait> wait) {
@@ -62,8 +77,7 @@ public final class ProgressWatch {
         Map<String, Long> marks = new HashMap<>(Progress.marks(report));
         // When a user has removed a reported cause, the cluster needs time again.
         report.reportedStall()
-                .filter(stall -> !NoProgress.isItsCondition(stall)
-                        && StalledCondition.cause(report).isEmpty())
+                .filter(stall -> !NoProgress.wasFound(report) && !new Findings(report).isExplained(StatusCheck.Standstill))
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
         Map<String, Long> highest = new HashMap<>(before.highest());
         marks.forEach((name, value) -> highest.merge(name, value, Math::max));
@@ -82,9 +96,7 @@ public final class ProgressWatch {
     private static Optional<Wait> resumed(ReconcileResult report) {
         Instant now = report.now();
         Instant stalled = now.minus(NoProgress.LIMIT).minusSeconds(1);
-        Optional<Instant> last = report.reportedStall()
-                .filter(NoProgress::isItsCondition)
-                .map(stall -> stalled)
+        Optional<Instant> last = Optional.of(stalled).filter(any -> NoProgress.wasFound(report))
                 .or(() -> waitsSince(report).map(since -> latest(Stream.of(since, stalled.plus(FIRST_LOOK)))));
         return last.map(
                 at -> new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.FindingStatus;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
@@ -50,6 +52,7 @@ import java.util.stream.Stream;
  *     of a change is left in it
  * @param capacity whether the disks are large enough; empty if it is not known
  * @param unreadySince by node: since when Elasticsearch lists it while its pod is not ready
+ * @param unattendedSince by the subject of an outage: since when nothing is under way that would end it
  * @param lastProgress when the cluster last came closer to its spec; empty if it waits for nothing
  */
 @RecordBuilder
@@ -63,7 +66,8 @@ public record ReconcileResult(
         PollMode pollMode,
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
-        Optional<Instant> lastProgress,
+        Map<String, Instant> unattendedSince,
+Optional<Instant> lastProgress,
         StatusAdditions additions,
         Instant now) {
 
@@ -91,10 +95,13 @@ public record ReconcileResult(
                 failures,
                 pollMode,
                 capacity,
-                unreadySince,
-                Optional.empty(),
+                unreadySince, Map.of(), Optional.empty(),
                 StatusAdditions.NONE,
                 now);
+    }
+
+    ReconcileResult withUnattended(Map<String, Instant> since) {
+        return ReconcileResultBuilder.builder(this).unattendedSince(since).build();
     }
 
     ReconcileResult withProgress(Instant last) {
@@ -192,7 +199,7 @@ public record ReconcileResult(
         Stream<Instant> certificates = credentials.certificates().stream()
                 .flatMap(certificate -> Timestamps.parse(certificate.notAfter()).stream())
                 .filter(end -> end.isBefore(now.plus(NEAR)));
-        return Stream.of(plan.deadlines(seen), StalledCondition.deadlines(this), certificates)
+        return Stream.of(plan.deadlines(seen), new Findings(this).deadlines(), PlannedChange.deadline(this).stream(), certificates)
                 .flatMap(moments -> moments);
     }
 
@@ -202,6 +209,40 @@ public record ReconcileResult(
                 .filter(c -> c.getStatus().equals("True"))
                 .filter(c -> Objects.equals(
                         c.getObservedGeneration(), cluster.getMetadata().getGeneration()));
+    }
+
+    /** Whether the stored status has a finding of this check about this subject. */
+    boolean wasFound(StatusCheck check, String subject) {
+        return storedFindings().stream()
+                .filter(found -> check.name().equals(found.check()))
+                .anyMatch(found -> ("," + found.subject() + ",").contains("," + subject + ","));
+    }
+
+    /** A finding in the stored status. A status without that field has only the first one, as its condition. */
+    Optional<Finding> found(StatusCheck check, ConditionReason reason) {
+        if (storedFindings().isEmpty()) {
+            return Conditions.find(cluster, ConditionType.Stalled.name())
+                    .filter(reason::isOf)
+                    .map(stalled -> Finding.now(reason, Finding.CLUSTER, stalled.getMessage()));
+        }
+        return storedFindings().stream()
+                .filter(found -> check.name().equals(found.check()) && reason.name().equals(found.reason()))
+                .findFirst()
+                .map(found -> Finding.now(reason, found.subject(), found.message()));
+    }
+
+    private List<FindingStatus> storedFindings() {
+        return cluster.getStatus() == null ? List.of() : cluster.getStatus().findings();
+    }
+
+    /** Whether the Service for clients has a node to send requests to. */
+    boolean hasNodeForClients() {
+        List<String> pools = cluster.getSpec().http().service().pools();
+        return plan.nodes().stream()
+                .filter(node -> node.state() == State.Member)
+                .anyMatch(node -> pools.isEmpty()
+                        || pools.contains(node.pool())
+                        || node.view().pod().flatMap(pod -> Labels.label(pod, Labels.SERVES_HTTP)).isPresent());
     }
 
     /** The volumes that are smaller than the spec requires. */

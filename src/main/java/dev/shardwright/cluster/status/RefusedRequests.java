@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.util.stream.Stream;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
@@ -27,15 +28,14 @@ final class RefusedRequests {
         return failure.serverState().equals(Optional.of(ServerState.LicenseExpired));
     }
 
-    static Optional<Problem> of(ReconcileResult report) {
-        return ofPoll(report)
-                .or(() -> ofRegistration(report))
-                .map(message -> new Problem(ConditionReason.RequestsRefused, message));
-    }
-
-    static Optional<Instant> deadline(ReconcileResult report) {
-        return report.seen().elasticsearch().pollFailure().flatMap(failure -> failure.serverState()
-                .map(any -> failure.since().plus(OVERLOAD)));
+    static Stream<Finding> of(ReconcileResult report) {
+        Instant deadline = report.seen().elasticsearch().pollFailure()
+                .filter(failure -> failure.serverState().isPresent() && !isOfLicense(failure))
+                .map(failure -> failure.since().plus(OVERLOAD))
+                .orElse(Finding.AT_ONCE);
+        return Stream.concat(
+                ofPoll(report).stream().map(message -> new Finding(ConditionReason.RequestsRefused, Finding.CLUSTER, deadline, message)),
+                ofRegistration(report).stream().map(message -> Finding.now(ConditionReason.RequestsRefused, Finding.CLUSTER, message)));
     }
 
     private static Optional<String> ofPoll(ReconcileResult report) {
@@ -49,9 +49,6 @@ final class RefusedRequests {
             return Optional.of(
                     cause
                             + "Install a new one with PUT /_license, or go back to the free one with POST /_license/start_basic?acknowledge=true. Until then, no node restarts");
-        }
-        if (deadline(report).filter(report.now()::isBefore).isPresent()) {
-            return Optional.empty();
         }
         return Optional.of(cause
                 + MORE_MEMORY

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.status;
 
+import java.util.List;
+import java.util.stream.Stream;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.cluster.plan.problems.Problem;
@@ -16,13 +18,13 @@ public record StatusAdditions(
         Optional<RecoveryStatus> recovery,
         Optional<RecoveryPoint> recoveryPoint,
         Optional<Problem> problem,
-        Optional<String> advice,
+        List<String> advice,
         Optional<String> newest) {
     public static final StatusAdditions NONE = new StatusAdditions(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
-    public StatusAdditions orAdvice(Optional<String> other) {
-        return new StatusAdditions(recovery, recoveryPoint, problem, advice.or(() -> other), newest);
+    public StatusAdditions withAdvice(Optional<String> other) {
+        return new StatusAdditions(recovery, recoveryPoint, problem, Stream.concat(advice.stream(), other.stream()).toList(), newest);
     }
 
     String progress() {

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.util.Set;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
@@ -21,6 +22,9 @@ public final class StatusPace {
 
     private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(60);
     private static final int MOST_DOUBLINGS = 4;
+
+    private static final Set<ConditionReason> SHORT_WAITS = Set.of(
+            ConditionReason.NoActionNeeded, ConditionReason.PodsPending, ConditionReason.PlannedDowntime, ConditionReason.Recovering, ConditionReason.Disrupted);
 
     private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPace::significant);
     private int refusalsInARow;
@@ -48,6 +52,7 @@ public final class StatusPace {
                 status.clusterUUID(),
                 status.bootstrap(),
                 status.lastRestart(),
+ PlannedChange.isIn(status),
                 status.recovery() == null ? null : status.recovery().state(),
                 status.recoveryPoint() == null
                         ? null
@@ -63,17 +68,18 @@ public final class StatusPace {
                 status.conditions().stream().map(StatusPace::significantOf).toList());
     }
 
-    /** Every new pod is pending for a moment, so the beginning and the end of that wait are small changes. */
+    /** Every new pod is pending for a moment, and Ready shows the other waits at once. So they are small changes. */
     private static List<String> significantOf(Condition condition) {
-        if (ConditionReason.PodsPending.isOf(condition) || ConditionReason.NoActionNeeded.isOf(condition)) {
+        boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
+if (isStalled && SHORT_WAITS.stream().anyMatch(reason -> reason.isOf(condition))) {
             return Arrays.asList(condition.getType(), condition.getStatus());
         }
-        boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
+        
         return Arrays.asList(
                 condition.getType(),
                 condition.getStatus(),
                 condition.getReason(),
-                String.valueOf(PlannedChange.isItsCondition(condition)),
+                
                 isStalled ? condition.getMessage() : null);
     }
 

@@ -42,13 +42,8 @@ public final class StatusReport {
         Optional<ElasticClusterStatus> before =
                 Optional.ofNullable(report.cluster().getStatus());
         Optional<ElasticsearchFacts.Known> facts = report.facts();
-        Condition checked = StalledCondition.of(report);
-        Condition stalled = keptWhileReading(
-                report,
-                checked,
-                earlier -> ConditionReason.CheckingUpgrade.isOf(checked)
-                        && ConditionReason.UpgradeBlocked.isOf(earlier)
-                        && Objects.equals(checked.getObservedGeneration(), earlier.getObservedGeneration()));
+        Findings findings = new Findings(report);
+        Condition stalled = findings.stalled();
         List<NodePlanStatus> plan = plan(report, before);
         return new ElasticClusterStatus(
                 report.cluster().getMetadata().getGeneration(),
@@ -70,7 +65,9 @@ public final class StatusReport {
                         .orElse(null),
                 report.plan().snapshots().since().map(Timestamps::text).orElse(null),
                 report.additions().recovery().orElse(null),
-                report.additions().recoveryPoint().orElse(null));
+                report.additions().recoveryPoint().orElse(null),
+ findings.toStatus(),
+ PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null);
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
@@ -105,8 +102,7 @@ public final class StatusReport {
         UpgradeRule.requested(report.cluster(), report.seen())
                 .map(result ->
                         ClusterConditions.of(report, ConditionType.Upgradeable, result.reason(), result.message()))
-                .map(condition -> keptWhileReading(report, condition, earlier -> earlier.getMessage()
-                        .contains(report.cluster().getSpec().update().check())))
+                .map(condition -> keptWhileReading(report, condition))
                 .ifPresent(conditions::add);
         CapacityCondition.of(report).ifPresent(conditions::add);
         List<OverridableRule> ignored = report.cluster().getSpec().update().ignoreRules();
@@ -122,16 +118,12 @@ public final class StatusReport {
         return DeploymentHealth.stalledFirst(conditions);
     }
 
-    /**
-     * After a restart of the operator, the last result of the check before an upgrade stays until there is a new one.
-     *
-     * @param same whether an earlier condition is about the same check
-     */
-    private static Condition keptWhileReading(ReconcileResult report, Condition next, Predicate<Condition> same) {
+    /** After a restart of the operator, the last result of the check before an upgrade stays until there is a new one. */
+    private static Condition keptWhileReading(ReconcileResult report, Condition next) {
         if (report.seen().upgrade().isPresent()) {
             return next;
         }
-        return Conditions.find(report.cluster(), next.getType()).filter(same).orElse(next);
+        return Conditions.find(report.cluster(), next.getType()).filter(earlier -> Objects.equals(earlier.getObservedGeneration(), next.getObservedGeneration())).orElse(next);
     }
 
     private static Optional<String> lowestVersion(Optional<ElasticsearchFacts.Known> facts) {
@@ -278,6 +270,6 @@ public final class StatusReport {
                 .or(() -> changingVolumes(report))
                 .or(() -> report.awaitsData()
                         ? Optional.of(report.additions().progress())
-                        : report.additions().advice());
+                        : report.additions().advice().stream().findFirst());
     }
 }

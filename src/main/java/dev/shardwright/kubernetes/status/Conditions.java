@@ -27,7 +27,7 @@ public final class Conditions {
             String status,
             Reason reason,
             String message) {
-        String text = message.length() <= LONGEST ? message : ShortText.of(message, LONGEST);
+        
         String since = find(resource, type)
                 .filter(c -> c.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
@@ -36,10 +36,15 @@ public final class Conditions {
                 .withType(type)
                 .withStatus(status)
                 .withReason(reason.name())
-                .withMessage(text)
+                .withMessage(shortened(message))
                 .withObservedGeneration(resource.getMetadata().getGeneration())
                 .withLastTransitionTime(since)
                 .build();
+    }
+
+    /** A message in the length that a status has room for. */
+    public static String shortened(String message) {
+        return message.length() <= LONGEST ? message : ShortText.of(message, LONGEST);
     }
 
     public static Optional<Condition> find(List<Condition> conditions, String type) {

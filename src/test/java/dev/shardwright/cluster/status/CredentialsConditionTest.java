@@ -57,7 +57,7 @@ class CredentialsConditionTest {
         assertThat(lost)
                 .map(condition -> condition.getType() + "=" + condition.getStatus())
                 .containsExactly("CredentialsValid=False", "CredentialsSound=False");
-        assertThat(EventReport.changedConditions(List.of(), lost))
+        assertThat(Reports.events(List.of(), lost))
                 .map(Condition::getType)
                 .containsExactly("CredentialsValid");
     }

@@ -168,10 +168,10 @@ class PlannedChangeTest {
 
     /** Reconciles with the last status, and returns the condition Ready. */
     private String next(Scene scene) {
-        List<Condition> before = status == null ? List.of() : status.conditions();
+        var before = Optional.ofNullable(status);
         status = StatusReport.of(report(scene));
-        EventReport.changedConditions(before, status.conditions()).stream()
-                .filter(condition -> EventReport.type(condition) == EventWriter.Type.Warning)
+        EventReport.changedConditions(before, status).stream()
+                .filter(condition -> EventReport.type(condition, status) == EventWriter.Type.Warning)
                 .forEach(condition -> warnings.add(condition.getReason()));
         Condition ready = Conditions.find(status.conditions(), "Ready").orElseThrow();
         return ready.getStatus() + " " + ready.getReason() + ": " + ready.getMessage();

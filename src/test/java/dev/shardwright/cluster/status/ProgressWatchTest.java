@@ -174,10 +174,20 @@ class ProgressWatchTest {
     }
 
     @Test
-    void changedSpecGetsNewTime() {
+    void editThatIsAppliedGetsNewTime() {
+        run(20, drain("logs/0: es-data-2 es-data-1"));
+        generation++;
+
+        assertThat(run(13, drain("logs/0: es-data-2 es-data-1").wants("master 3 master", "data 2 data", "more 1 data")))
+                .startsWith("False");
+    }
+
+    @Test
+    void editThatChangesNothingForTheWaitIsNoProgress() {
         run(20, notJoining());
         generation++;
-        assertThat(run(13, notJoining())).startsWith("False");
+
+        assertThat(run(2, notJoining())).startsWith("True NoProgress");
     }
 
     @Test

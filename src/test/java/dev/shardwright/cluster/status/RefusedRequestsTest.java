@@ -35,8 +35,8 @@ class RefusedRequestsTest {
                                 Fixtures.NOW.minusSeconds(seconds),
                                 Fixtures.NOW))));
 
-        assertThat(StalledCondition.of(Reports.of(scene)).getMessage())
-                .contains(advice == null ? "no action needed" : advice);
+        assertThat(Reports.condition(Reports.of(scene), "Stalled").getMessage())
+                .contains(advice == null ? "is overloaded" : advice);
         assertThat(ReadyCondition.of(Reports.of(scene)).getReason())
                 .isEqualTo(status == 403 ? "LicenseExpired" : "Overloaded");
         assertThat(scene.replaced()).isEmpty();

@@ -25,7 +25,7 @@ class ReportedDifferencesTest {
         ReconcileResult report = Reports.of(scene.answers(answer -> answer.version("es-all-0", "8.19.20")));
         assertThat(text(report, "Reconciling")).startsWith("False DiffersFromSpec: spec.version is");
         assertThat(text(report, "Stalled")).startsWith("True VersionDiffers");
-        assertThat(EventReport.changedConditions(before, StatusReport.of(report).conditions()))
+        assertThat(Reports.events(before, StatusReport.of(report).conditions()))
                 .extracting(Condition::getReason)
                 .containsExactlyInAnyOrder("DiffersFromSpec", "VersionDiffers");
     }

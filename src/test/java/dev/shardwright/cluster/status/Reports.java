@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ElasticClusterStatus;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import static dev.shardwright.cluster.Fixtures.NOW;
 
 import dev.shardwright.api.ElasticCluster;
@@ -59,5 +61,14 @@ final class Reports {
 
     static ObjectEvent warning(String reason, String message, int seconds) {
         return new ObjectEvent(reason, message, true, NOW.minusSeconds(seconds), NOW.minusSeconds(seconds));
+    }
+
+    /** The conditions whose change causes an event. */
+    static List<Condition> events(List<Condition> before, List<Condition> after) {
+        return EventReport.changedConditions(Optional.of(statusWith(before)), statusWith(after));
+    }
+
+    static ElasticClusterStatus statusWith(List<Condition> conditions) {
+        return new KubernetesSerialization().convertValue(Map.of("conditions", conditions), ElasticClusterStatus.class);
     }
 }

@@ -88,7 +88,7 @@ class StatusGateTest {
                 null,
                 null,
                 null,
-                null);
+                null, null, null);
     }
 
     @Test
@@ -109,35 +109,35 @@ class StatusGateTest {
     void onlySignificantConditionChangesAreEvents() {
         Condition unready = condition("Ready", "False", "NotFormed");
         Condition ready = condition("Ready", "True", "AllNodesReady");
-        assertThat(EventReport.changedConditions(List.of(), List.of(unready)))
+        assertThat(Reports.events(List.of(), List.of(unready)))
                 .as("a new cluster that is not ready causes no event")
                 .isEmpty();
-        assertThat(EventReport.changedConditions(List.of(unready), List.of(ready)))
+        assertThat(Reports.events(List.of(unready), List.of(ready)))
                 .containsExactly(ready);
-        assertThat(EventReport.changedConditions(List.of(ready), List.of(ready)))
+        assertThat(Reports.events(List.of(ready), List.of(ready)))
                 .isEmpty();
-        assertThat(EventReport.changedConditions(List.of(ready), List.of(unready)))
+        assertThat(Reports.events(List.of(ready), List.of(unready)))
                 .containsExactly(unready);
-        assertThat(EventReport.changedConditions(
+        assertThat(Reports.events(
                         List.of(unready), List.of(condition("Ready", "False", "NodesMissing"))))
                 .isEmpty();
         Condition red = condition("Ready", "False", "HealthRed");
-        assertThat(EventReport.changedConditions(List.of(unready), List.of(red)))
+        assertThat(Reports.events(List.of(unready), List.of(red)))
                 .containsExactly(red);
 
         Condition fine = condition("Stalled", "False", "NoActionNeeded");
         Condition stalled = condition("Stalled", "True", "InvalidSpec");
-        assertThat(EventReport.changedConditions(List.of(), List.of(fine))).isEmpty();
-        assertThat(EventReport.changedConditions(List.of(fine), List.of(stalled)))
+        assertThat(Reports.events(List.of(), List.of(fine))).isEmpty();
+        assertThat(Reports.events(List.of(fine), List.of(stalled)))
                 .containsExactly(stalled);
-        assertThat(EventReport.changedConditions(List.of(stalled), List.of(fine)))
+        assertThat(Reports.events(List.of(stalled), List.of(fine)))
                 .containsExactly(fine);
 
         Condition formed = condition("Bootstrapped", "True", "Formed");
-        assertThat(EventReport.changedConditions(
+        assertThat(Reports.events(
                         List.of(condition("Bootstrapped", "False", "Forming")), List.of(formed)))
                 .containsExactly(formed);
-        assertThat(EventReport.changedConditions(
+        assertThat(Reports.events(
                         List.of(), List.of(condition("Reconciling", "True", "ChangesPending"))))
                 .isEmpty();
     }
@@ -167,7 +167,7 @@ class StatusGateTest {
                 null,
                 null,
                 null,
-                null);
+                null, null, null);
     }
 
     private static Condition condition(String type, String status, String reason) {

@@ -172,7 +172,7 @@ class StatusReportTest {
                                 known.details()))));
         assertCondition(status, "Ready", "False", "StateNotRecovered");
         assertThat(condition(status, "Ready").getMessage()).contains("is recovering the cluster state");
-        assertThat(EventReport.changedConditions(List.of(), status.conditions()))
+        assertThat(Reports.events(List.of(), status.conditions()))
                 .extracting(Condition::getReason)
                 .doesNotContain("StateNotRecovered", "HealthRed");
     }

@@ -1,0 +1,97 @@
+package dev.shardwright.cluster.status;
+
+import java.util.stream.Collectors;
+import dev.shardwright.api.ConditionReason;
+import java.time.Duration;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.api.NodePlanStatus;
+import java.util.Optional;
+import dev.shardwright.cluster.resources.ReadinessProbe;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.shardwright.kubernetes.Timestamps;
+
+/** Nodes that do not start, do not become ready, or elect no master. */
+final class NodeFindings {
+
+    /** If kept volumes do not lead to an elected master within this time, waiting does not help. */
+    private static final Duration INSPECTION = Duration.ofMinutes(5);
+
+    /** A node that has joined the cluster is normally ready some seconds later. */
+    private static final Duration READINESS = Duration.ofMinutes(2);
+
+    private NodeFindings() {}
+
+    static Stream<Finding> keptVolumes(ReconcileResult report) {
+        if (report.plan().bootstrap().reason() != ConditionReason.InspectingVolumes) {
+            return Stream.empty();
+        }
+        return Timestamps.parse(report.cluster().getMetadata().getCreationTimestamp()).stream()
+                .map(created -> new Finding(
+                        ConditionReason.KeptVolumesWithoutMaster,
+                        Finding.CLUSTER,
+                        created.plus(INSPECTION),
+                        report.plan().bootstrap().message()
+                                + ". If the earlier resource never became ready, its volumes hold no data: delete this"
+                                + " resource and its volume claims, and apply it again. Otherwise restore all"
+                                + " volumes of its master nodes"));
+    }
+
+    static Stream<Finding> election(ReconcileResult report, boolean isLost) {
+        return report.doubt().filter(doubt -> doubt.certain() == isLost).stream()
+                .map(doubt -> Finding.now(
+                        isLost ? ConditionReason.CannotElectMaster : ConditionReason.ElectionPending,
+                        Finding.CLUSTER,
+                        doubt.message()));
+    }
+
+    static Stream<Finding> failing(ReconcileResult report) {
+        Set<String> failing = Stream.concat(report.missing().stream(), neededBeforeRemoval(report))
+                .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))
+                .filter(n -> !KubernetesWaits.mayStillStart(report, n))
+                .map(NodePlan::node)
+                .collect(Collectors.toSet());
+        return Finding.ofNodes(
+                report,
+                ConditionReason.NodesFailing,
+                node -> Optional.of(Finding.AT_ONCE).filter(any -> failing.contains(node.node())),
+                ConditionMessages::of);
+    }
+
+    /** A restart of the operator loses the times, but not what the status already says. */
+    static Stream<Finding> unready(ReconcileResult report) {
+        // In a read-only cluster, the cause can be a registration that nobody can read or remove.
+        if (report.plan().readOnly()) {
+            return Stream.empty();
+        }
+        boolean reported = report.found(StatusCheck.UnreadyNode, ConditionReason.NodesNotReady).isPresent();
+        return Finding.ofNodes(
+                report,
+                ConditionReason.NodesNotReady,
+                node -> Optional.ofNullable(report.unreadySince().get(node.node()))
+                        .filter(any -> report.missing().contains(node) && !node.view().isKeptUnreadyByOthers())
+                        .map(since -> reported ? Finding.AT_ONCE : since.plus(READINESS)),
+                nodes -> ConditionMessages.unready(nodes, report));
+    }
+
+    /** Without a master or a primary shard, no node is removed, and the one that is down may have what is missing. */
+    private static Stream<NodePlan> neededBeforeRemoval(ReconcileResult report) {
+        if (report.hibernates() || (report.facts().isPresent() && !report.isRed())) {
+            return Stream.empty();
+        }
+        return report.plan().nodes().stream()
+                .filter(n -> n.intent() == NodePlanStatus.Intent.Remove
+                        && n.blockedBy().isPresent());
+    }
+
+    private static boolean runsBesideFailingContainer(ReconcileResult report, NodePlan node) {
+        return (node.state() == NodeCondition.State.Unready || node.state() == NodeCondition.State.Joining)
+                && report.seen()
+                        .pod(node.node())
+                        .filter(pod -> NodeCondition.hasFailingContainer(pod)
+                                || (node.intent() == NodePlanStatus.Intent.Keep && ReadinessProbe.neverSucceeds(pod)))
+                        .isPresent();
+    }
+
+}

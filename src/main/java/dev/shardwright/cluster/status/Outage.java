@@ -1,0 +1,115 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.BootstrapStatus;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.shardwright.api.ConditionReason;
+import java.time.Duration;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.context.NodeView;
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+
+/**
+ * "No action needed" must be earned. A formed cluster that does not serve, or has lost a member, needs a user unless something
+ * is under way that ends this. The rule needs no cause, and no edit of the spec gives more time.
+ */
+final class Outage {
+
+    /** Probes and polls need up to another minute to notice an outage. */
+    static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** A changed password or certificate needs up to two minutes to reach the nodes, which serve meanwhile. */
+    private static final Duration FOR_CREDENTIALS = Duration.ofMinutes(3);
+
+    private static final Set<FailureKind> OF_CREDENTIALS =
+            Set.of(FailureKind.TLS, FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN);
+
+    private Outage() {}
+
+    /** What is down while nothing is under way for it: the cluster, and nodes. */
+    static Set<String> unattended(ReconcileResult report) {
+        if (!mustServe(report)) {
+            return Set.of();
+        }
+        if (report.facts().isEmpty()) {
+            return returns(report, NodeView::isMasterEligible) ? Set.of() : Set.of(Finding.CLUSTER);
+        }
+        Set<String> subjects = report.missing().stream()
+                .filter(node -> node.view().hasBeenMember() && node.view().member().isEmpty())
+                .filter(node -> !returns(node))
+                .map(NodePlan::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (report.isRed()
+                && !report.awaitsData()
+                && !returns(report, NodeView::holdsShards)
+                && report.facts().orElseThrow().health().initializingShards() == 0) {
+            subjects.add(Finding.CLUSTER);
+        }
+        return subjects;
+    }
+
+    /** A restart of the operator loses the times, but not what the status already says. */
+    static Stream<Finding> lasting(ReconcileResult report) {
+        Duration limit = report.seen().elasticsearch().pollFailure()
+                .filter(failure -> OF_CREDENTIALS.contains(failure.problem()) && report.missing().isEmpty())
+                .map(any -> FOR_CREDENTIALS)
+                .orElse(LIMIT);
+        return report.unattendedSince().entrySet().stream()
+                .map(down -> report.wasFound(StatusCheck.UnexplainedOutage, down.getKey()) ? Finding.AT_ONCE : down.getValue().plus(limit))
+                .min(Comparator.naturalOrder())
+                .map(deadline -> NoProgress.diagnosis(
+                        report,
+                        String.join(",", new TreeSet<>(report.unattendedSince().keySet())),
+                        deadline,
+                        "nothing is under way that would end this"))
+                .stream();
+    }
+
+    /** What clients notice now. A node that is about to return to a cluster that serves is left out. */
+    static Stream<Finding> current(ReconcileResult report) {
+        if (report.awaitsData() && !report.hibernates()) {
+            return Stream.of(Finding.now(
+                    ConditionReason.Recovering, Finding.CLUSTER, "the Services open when the data of spec.restoreFrom is back"));
+        }
+        if (!mustServe(report)) {
+            return Stream.empty();
+        }
+        boolean serves = report.facts().isPresent() && !report.isRed() && report.hasNodeForClients();
+        if (serves && (unattended(report).isEmpty() || PlannedChange.explains(report))) {
+            return Stream.empty();
+        }
+        return Stream.of(Finding.now(
+                PlannedChange.isOnlyCause(report) ? ConditionReason.PlannedDowntime : ConditionReason.Disrupted,
+                Finding.CLUSTER,
+                ReadyCondition.of(report).getMessage()));
+    }
+
+    /** During a takeover, the operator does not see whether the other nodes start, and the command reports that. */
+    private static boolean mustServe(ReconcileResult report) {
+        return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
+                && report.plan().bootstrap().problem().isEmpty()
+                && !report.hibernates()
+                && !report.plan().takesOver();
+    }
+
+    /** A new node has neither a vote nor a shard, so its start ends no outage. */
+    private static boolean returns(ReconcileResult report, Predicate<NodeView> needed) {
+        return report.plan().nodes().stream()
+                .anyMatch(node -> node.view().hasBeenMember() && needed.test(node.view()) && returns(node));
+    }
+
+    /** Waits for a host, a volume or an image have deadlines of their own. A start has that of {@link NoProgress}. */
+    private static boolean returns(NodePlan node) {
+        return KubernetesWaits.getsNewVolume(node)
+                || switch (node.state()) {
+                    case Leaving, Scheduling, Starting, Failing -> true;
+                    case Joining -> node.view().pod().filter(NodeCondition::hasBeenReady).isEmpty();
+                    case Absent, Unready, Member -> false;
+                };
+    }
+}

@@ -1,0 +1,96 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.operator.lease.Election;
+import dev.shardwright.cluster.plan.checks.FailedStep;
+import java.util.function.Function;
+import dev.shardwright.cluster.plan.problems.Problem;
+import java.util.stream.Stream;
+import io.fabric8.kubernetes.model.annotation.Version;
+import dev.shardwright.cluster.plan.volumes.VolumeSizes;
+
+/** All checks behind the condition Stalled, the most urgent first. Their names are stored in status.findings. */
+@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+enum StatusCheck {
+    Spec(Kind.CAUSE, ChangeFindings::spec),
+    KeptVolumes(Kind.CAUSE_OF_OUTAGE, NodeFindings::keptVolumes),
+    Masters(Kind.CAUSE_OF_OUTAGE, report -> NodeFindings.election(report, true)),
+    SickNode(Kind.CAUSE_OF_OUTAGE, SickNodes::of),
+    RefusedObject(Kind.CAUSE, ChangeFindings::refusedObjects),
+    Recovery(Kind.CAUSE_OF_OUTAGE, report -> Finding.of(report.additions().problem())),
+    Trial(Kind.CAUSE, report -> Finding.of(TrialReport.failure(report.plan().trials().toStatus()))),
+    RefusedRequest(Kind.CAUSE_OF_OUTAGE, RefusedRequests::of),
+    RefusedStep(Kind.CAUSE, report -> Finding.of(FailedStep.problem(report.seen(), report.plan()))),
+    ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
+    BlockingRule(Kind.CAUSE, ChangeFindings::rules),
+    RefusedReplacement(Kind.CAUSE, ChangeFindings::replacements),
+    FailingNode(Kind.CAUSE_OF_OUTAGE, NodeFindings::failing),
+    OverduePod(Kind.CAUSE_OF_OUTAGE, KubernetesWaits::overdue),
+    UnreadyNode(Kind.CAUSE, NodeFindings::unready),
+    Shards(Kind.CAUSE_OF_OUTAGE, ShardFindings::of),
+    UnexplainedOutage(Kind.OUTAGE, Outage::lasting),
+    FailedResize(Kind.CAUSE, KubernetesWaits::failedResize),
+    BlockedWrites(Kind.CAUSE, report -> report.facts().flatMap(ConditionMessages::blockedWrites).stream()
+            .map(message -> Finding.now(ConditionReason.WritesBlocked, Finding.CLUSTER, message))),
+    BlockedDrain(Kind.CAUSE, report -> Finding.of(DrainInUpgrade.problem(report))),
+    BlockedRestart(Kind.CAUSE, ChangeFindings::refusedRestart),
+    ShrunkVolume(Kind.CAUSE, report -> Finding.of(VolumeSizes.shrunk(report.cluster(), report.seen(), report.plan().nodes()))),
+    VolumeClass(Kind.CAUSE, report -> Finding.of(report.volumeAttributes().problem())),
+    Version(Kind.CAUSE, report -> Finding.of(report.difference().filter(found -> found.reason() == ConditionReason.VersionDiffers))),
+    Standstill(Kind.STANDSTILL, NoProgress::of),
+    Election(Kind.WAIT, report -> NodeFindings.election(report, false)),
+    PendingPod(Kind.WAIT, KubernetesWaits::pending),
+    Disruption(Kind.WAIT, Outage::current),
+    RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
+    Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
+    Credentials(Kind.ADVICE, report -> Finding.advice(report.credentials().warnings().stream()
+            .map(warning -> "see the condition CredentialsValid: " + warning.reason()).distinct())),
+    Capacity(Kind.ADVICE, report -> Finding.advice(CapacityCondition.of(report).stream()
+            .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
+    Allocation(Kind.ADVICE, ShardFindings::advice),
+    Evictions(Kind.ADVICE, BlockedEvictions::of),
+    Difference(Kind.ADVICE, report -> Finding.advice(report.difference().stream()
+            .filter(found -> found.reason() != ConditionReason.VersionDiffers).map(Problem::message)));
+
+    /** A general finding is left out when an earlier one names its cause. */
+    private enum Kind {
+        /** Why the spec is not reached. */
+        CAUSE,
+        /** Why nodes or shards are not available. */
+        CAUSE_OF_OUTAGE,
+        /** Nodes or shards are not available, whatever the cause. */
+        OUTAGE,
+        /** The spec is not reached, whatever the cause. */
+        STANDSTILL,
+        /** What may still end by itself. */
+        WAIT,
+        /** What blocks nothing, but needs a user sooner or later. */
+        ADVICE;
+
+        boolean isExplainedBy(Kind earlier) {
+            return switch (this) {
+                case CAUSE, CAUSE_OF_OUTAGE, ADVICE -> false;
+                case OUTAGE -> earlier == CAUSE_OF_OUTAGE;
+                case STANDSTILL -> true;
+                case WAIT -> earlier != CAUSE;
+            };
+        }
+    }
+
+    private final Kind kind;
+    private final Function<ReconcileResult, Stream<Finding>> check;
+
+    StatusCheck(Kind kind, Function<ReconcileResult, Stream<Finding>> check) {
+        this.kind = kind;
+        this.check = check;
+    }
+
+    boolean isExplainedBy(StatusCheck earlier, Finding found) {
+        return this == Allocation ? found.reason() == ConditionReason.ShardsNotAllocated : kind.isExplainedBy(earlier.kind);
+    }
+
+    Stream<Finding> find(ReconcileResult report) {
+        return check.apply(report);
+    }
+}
