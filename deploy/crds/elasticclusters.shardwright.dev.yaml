@@ -1464,6 +1464,26 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                findings:
+                  description: "All problems, waits and advice, the most urgent first;\
+                    \ at most 20. The condition Stalled has the first."
+                  items:
+                    properties:
+                      check:
+                        description: The check that has found it.
+                        type: string
+                      message:
+                        description: "The cause, and what to do."
+                        type: string
+                      reason:
+                        description: A reason of the condition Stalled.
+                        type: string
+                      subject:
+                        description: "What it is about, such as nodes or a shard,\
+                          \ separated by commas. Absent for the whole cluster."
+                        type: string
+                    type: object
+                  type: array
                 health:
                   description: "Health that Elasticsearch reports: green, yellow or\
                     \ red. unknown if it does not answer."
@@ -1532,6 +1552,10 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - node
+                plannedChange:
+                  description: true while the cluster is not ready only because nodes
+                    restart or start as planned.
+                  type: boolean
                 recovery:
                   description: What spec.restoreFrom has done. Absent if the cluster
                     has formed without it.
