@@ -3,6 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
+import dev.shardwright.cluster.resources.SuspendedPod;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.cluster.status.StatusPublisher;
@@ -86,6 +87,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());
+        signal.onUpdate((after, before) -> !SuspendedPod.requested(after).equals(SuspendedPod.requested(before)));
         sources.add(signal);
         return sources;
     }

@@ -162,6 +162,9 @@ public final class Labels {
     /** On a volume claim, by a user: the operator drains the node, so that the user can delete the claim. */
     public static final String REPLACE_VOLUME = Names.GROUP + "/replace-volume";
 
+    /** Annotation on an ElasticCluster, by a user: the node that stops for a repair. New pods of its pool have it too. */
+    public static final String SUSPEND = Names.GROUP + "/suspend";
+
     public static final String NAME = "app.kubernetes.io/name";
 
     /** If an object has this label and no owner, Argo CD may treat it as its own and delete it. */

@@ -172,7 +172,7 @@ public final class PlanExecutor {
                 credentials,
                 cluster.getSpec().update().trial() != TrialPolicy.Never && credentials.changesKeystore(cluster));
         failures.addAll(budgets.write(cluster, seen, plan));
-        pools(cluster, seen, plan).withoutBootstrapSettings().forEach(set -> apply(failures, cluster, seen, set));
+        pools(cluster, seen, plan).withoutSpec().forEach(set -> apply(failures, cluster, seen, set));
         failures.addAll(actions.execute(cluster, plan.actions()));
         return List.copyOf(failures);
     }

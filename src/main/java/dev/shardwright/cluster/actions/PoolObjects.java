@@ -10,6 +10,7 @@ import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PodInputs;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
+import dev.shardwright.cluster.resources.SuspendedPod;
 import dev.shardwright.cluster.resources.TakeoverStatefulSet;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.DesiredObject;
@@ -108,18 +109,27 @@ final class PoolObjects {
         return target.pool().map(pool -> DesiredObject.of(ConfigMap.class, ConfigMaps.files(cluster, pool, name)));
     }
 
-    /** The StatefulSets of release e168811, changed so that new pods cannot form a second cluster. */
-    List<DesiredObject<StatefulSet>> withoutBootstrapSettings() {
+    /**
+     * The StatefulSets that must change although the spec is not applied: a suspension begins or ends, or new pods from a
+     * template of release e168811 could form a second cluster.
+     */
+    List<DesiredObject<StatefulSet>> withoutSpec() {
         return seen.statefulSets().stream()
-                .filter(set -> formed && PoolStatefulSet.canFormCluster(set))
+                .filter(set -> formed
+                        && (PoolStatefulSet.canFormCluster(set) || !SuspendedPod.in(set).equals(suspended(set))))
                 .map(set -> PoolStatefulSet.resized(
                         cluster,
                         Observation.poolOf(set),
                         set,
                         set.getSpec().getReplicas(),
                         PoolStatefulSet.hibernatedReplicas(set)))
-                .map(set -> DesiredObject.of(StatefulSet.class, PoolStatefulSet.withOffer(set, formed)))
+                .map(set -> SuspendedPod.with(PoolStatefulSet.withOffer(set, formed), suspended(set)))
+                .map(set -> DesiredObject.of(StatefulSet.class, set))
                 .toList();
+    }
+
+    private Optional<String> suspended(StatefulSet set) {
+        return cluster.getSpec().takesOver() ? Optional.empty() : SuspendedPod.requested(cluster, set);
     }
 
     private StatefulSet statefulSet(PoolTarget target, Optional<StatefulSet> existing) {
@@ -143,7 +153,7 @@ final class PoolObjects {
                         pool,
                         seen.secureSettings(),
                         registry,
-                        hash -> seen.frozenTemplate(cluster, name, hash)));
+                        hash -> seen.frozenTemplate(cluster, name, hash).map(SuspendedPod::removeFrom)));
     }
 
     private String revisionName(PoolTarget target) {

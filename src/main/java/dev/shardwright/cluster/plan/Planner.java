@@ -19,6 +19,7 @@ import dev.shardwright.cluster.plan.nodes.NodeInventory;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.NodePlanner;
 import dev.shardwright.cluster.plan.nodes.PoolSizes;
+import dev.shardwright.cluster.plan.nodes.SuspensionRule;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.objects.KubernetesActionPlanner;
@@ -45,6 +46,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +72,8 @@ public final class Planner {
         Map<String, String> revisions = Revision.digests(cluster, seen.secureSettings());
         List<Problem> problems = new ArrayList<>();
         bootstrap.problem().ifPresent(problems::add);
+        Optional<SuspensionRule.Decision> suspension = SuspensionRule.decide(cluster, seen, bootstrap);
+        suspension.map(SuspensionRule.Decision::problem).ifPresent(problems::add);
         problems.addAll(SpecRule.check(cluster, seen, revisions));
         DeletedVolumes.hibernation(cluster, seen).ifPresent(problems::add);
         problems.addAll(known);
@@ -101,6 +105,7 @@ public final class Planner {
         if (!paused) {
             actions.addAll(
                     new ClaimPlanner(s).actions(mayChange ? votes.wantedMarks() : Map.of(), mayGrow && !s.takesOver()));
+            actions.addAll(KubernetesActionPlanner.suspension(s, suspension.flatMap(SuspensionRule.Decision::stop)));
         }
         List<ElasticsearchStep> steps = new ArrayList<>();
         if (mayAct) {

@@ -58,7 +58,7 @@ public final class PoolStatefulSet {
                 existing.map(PoolStatefulSet::sameClaim).orElseGet(() -> claim(cluster, pool)));
     }
 
-    /** The existing StatefulSet with another number of nodes. Its pod template does not change. */
+    /** The existing StatefulSet with another number of nodes. Its pod template stays, but suspends no node. */
     public static StatefulSet resized(
             ElasticCluster cluster,
             String pool,
@@ -72,7 +72,7 @@ public final class PoolStatefulSet {
                 replicas,
                 hibernatedReplicas,
                 RestartRequest.ignored(existing),
-                existing.getSpec().getTemplate(),
+                SuspendedPod.removeFrom(existing.getSpec().getTemplate()),
                 sameClaim(existing));
     }
 

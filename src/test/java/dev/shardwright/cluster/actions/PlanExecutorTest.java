@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PendingDeletions;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.resources.PoolStatefulSet;
+import dev.shardwright.cluster.resources.SuspendedPod;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.security.RealmAdditions;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -59,6 +66,31 @@ class PlanExecutorTest {
         assertThat(secrets.values()).containsExactly(existing);
     }
 
+    @Test
+    void suspensionAddsOnlyItsContainerToTheExistingTemplateAndLeavesNothingBehind() {
+        scene.changed().behind("data").wants("master 3 master", "data 4 data");
+        live = PoolStatefulSet.withOffer(scene.observe().statefulSet("data").orElseThrow(), true);
+        PodTemplateSpec before = live.getSpec().getTemplate();
+
+        suspend("es-data-1");
+        PodSpec pod = live.getSpec().getTemplate().getSpec();
+        assertThat(SuspendedPod.in(live)).contains("es-data-1");
+        assertThat(live.getSpec().getReplicas()).isEqualTo(2);
+        assertThat(pod.getInitContainers().getLast().getVolumeMounts())
+                .containsAll(pod.getContainers().getFirst().getVolumeMounts());
+
+        scene.statefulSets(set -> set.setSpec(Observation.poolOf(set).equals("data") ? live.getSpec() : set.getSpec()));
+        suspend("es-master-0");
+        assertThat(live.getSpec().getTemplate()).isEqualTo(before);
+    }
+
+    private void suspend(String node) {
+        ElasticCluster cluster = scene.wanted();
+        cluster.getMetadata().setAnnotations(Map.of(Labels.SUSPEND, node));
+        Observation seen = scene.observe();
+        executor().act(cluster, seen, Planner.plan(cluster, seen, Fixtures.NOW), Fixtures.noCredentials());
+    }
+
     private Credentials credentials() {
         return new CredentialsManager()
                 .reconcile(
@@ -79,14 +111,17 @@ class PlanExecutorTest {
     }
 
     private List<ApplyFailure> act(Scene observed, Credentials credentials) {
+        return executor().act(observed.wanted(), observed.observe(), observed.plan(), credentials);
+    }
+
+    private PlanExecutor executor() {
         Kubernetes kubernetes = new Kubernetes();
-        PlanExecutor executor = new PlanExecutor(
+        return new PlanExecutor(
                 new Applier(kubernetes, kubernetes),
                 new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
                 new ClaimCheck(kubernetes, kubernetes),
                 (cluster, steps) -> {},
                 "registry.example");
-        return executor.act(observed.wanted(), observed.observe(), observed.plan(), credentials);
     }
 
     /** An API server and a cache that store only Secrets and the StatefulSet of the pool data. */

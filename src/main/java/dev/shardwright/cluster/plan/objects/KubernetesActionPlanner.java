@@ -11,19 +11,24 @@ import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.RestartReason;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.PoolSizes;
+import dev.shardwright.cluster.plan.nodes.SuspensionRule;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.SpecMetadata;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -44,6 +49,16 @@ public final class KubernetesActionPlanner {
         actions.addAll(emptyStatefulSets(cluster, s.seen()));
         actions.addAll(unusedRevisions(s));
         return List.copyOf(actions);
+    }
+
+    /** The steps that begin and end a suspension. They are also taken while the spec is not applied. */
+    public static List<KubernetesAction> suspension(PlanContext s, Optional<Pod> stop) {
+        SpecMetadata.Change resume = new SpecMetadata.Change(Map.of(), Collections.singletonMap(Labels.SUSPEND, null));
+        return Stream.<KubernetesAction>concat(
+                        SuspensionRule.toResume(s.cluster(), s.seen()).stream()
+                                .map(pod -> new KubernetesAction.ChangeMetadata(pod, resume)),
+                        stop.stream().map(pod -> new KubernetesAction.ReplacePod(pod, "a user suspends its node")))
+                .toList();
     }
 
     private static List<KubernetesAction> withdrawOffer(
