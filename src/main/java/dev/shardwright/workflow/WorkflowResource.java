@@ -14,6 +14,11 @@ public interface WorkflowResource<R, S> {
     /** The current resource; empty if there is no work for it, for example because it was deleted. */
     Optional<R> read();
 
+    /** Whether a write of this status would change the stored one, which can be null. */
+    default boolean wouldChange(S stored, S status) {
+        return !status.equals(stored);
+    }
+
     /**
      * Writes the status. Throws KubernetesClientException if the API server refuses it, with code 409 if the resource has
      * changed.

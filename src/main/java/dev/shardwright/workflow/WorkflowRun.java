@@ -67,7 +67,7 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
     /** Writes the status. When this method returns, the API server has stored it. */
     public void write(S status) {
         clock.check();
-        if (!status.equals(resource.getStatus())) {
+        if (store.wouldChange(resource.getStatus(), status)) {
             resource = store.write(resource, status);
             written = now();
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.content.ContentKind;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.time.Duration;
 import java.util.List;
@@ -133,29 +134,40 @@ class ContentSimulationTest {
     void randomStoriesEndWithTheSpecAndCreateTheIndexOnce() {
         Map<String, String> expected = Map.of(FIRST, undisturbed(FIRST), SECOND, undisturbed(SECOND));
         for (long seed = 1; seed <= Stories.outOf(200); seed++) {
-            ContentWorld world = new ContentWorld(FIRST, seed);
-            world.operator.maxLatencyMillis = 50;
-            world.operator.disturb(0.03);
-            String spec = FIRST;
-            for (int step = 0; step < 15; step++) {
-                world.runFor(Duration.ofMillis(1 + world.operator.random.nextInt(step % 2 == 0 ? 2_000 : 200_000)));
-                if (world.operator.random.nextInt(3) == 0) {
-                    spec = spec.equals(FIRST) ? SECOND : FIRST;
-                    world.edit(spec);
-                }
-                disturb(world);
-            }
-            world.operator.disturb(0);
-            world.settle();
-
-            assertThat(stored(world)).as("seed %d", seed).isEqualTo(expected.get(spec));
-            assertThat(world.state()).as("seed %d", seed).startsWith("Ready=True");
-            assertThat(world.content.writes)
-                    .as("seed %d", seed)
-                    .containsOnlyOnce("create " + INDEX)
-                    .doesNotContain("alias logs of " + INDEX);
-            world.assertIdle();
+            randomStory(seed, expected);
         }
+    }
+
+    @Test
+    @Tag("simulation")
+    void noDecisionReadsAStoredMessage() {
+        Map<String, String> expected = Map.of(FIRST, undisturbed(FIRST), SECOND, undisturbed(SECOND));
+        StoredMessages.assertNotRead(Stories.outOf(30), seed -> randomStory(seed, expected));
+    }
+
+    private static void randomStory(long seed, Map<String, String> expected) {
+        ContentWorld world = new ContentWorld(FIRST, seed);
+        world.operator.maxLatencyMillis = 50;
+        world.operator.disturb(0.03);
+        String spec = FIRST;
+        for (int step = 0; step < 15; step++) {
+            world.runFor(Duration.ofMillis(1 + world.operator.random.nextInt(step % 2 == 0 ? 2_000 : 200_000)));
+            if (world.operator.random.nextInt(3) == 0) {
+                spec = spec.equals(FIRST) ? SECOND : FIRST;
+                world.edit(spec);
+            }
+            disturb(world);
+        }
+        world.operator.disturb(0);
+        world.settle();
+
+        assertThat(stored(world)).as("seed %d", seed).isEqualTo(expected.get(spec));
+        assertThat(world.state()).as("seed %d", seed).startsWith("Ready=True");
+        assertThat(world.content.writes)
+                .as("seed %d", seed)
+                .containsOnlyOnce("create " + INDEX)
+                .doesNotContain("alias logs of " + INDEX);
+        world.assertIdle();
     }
 
     private static void disturb(ContentWorld world) {

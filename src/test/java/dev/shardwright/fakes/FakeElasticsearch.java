@@ -538,7 +538,7 @@ public class FakeElasticsearch implements DataApi {
         if (!allowsMarks) {
             return Reply.failure(FailureKind.FORBIDDEN, "status 403");
         }
-        marks.put(name, text);
+        marks.put(name, StoredMessages.write(text));
         return accepted(new Done());
     }
 

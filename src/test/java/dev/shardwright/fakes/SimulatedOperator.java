@@ -105,6 +105,7 @@ public final class SimulatedOperator {
                 DataApi.class.getClassLoader(), new Class<?>[] {DataApi.class}, (proxy, method, arguments) -> {
                     requests++;
                     request = method.getName();
+                    StoredMessages.request(clock.now(), request, arguments);
                     Optional<Reply<?>> answer = cluster.isUnreachable
                             ? Optional.empty()
                             : send(Receiver.Elasticsearch, () -> call(cluster, method, arguments));
@@ -178,6 +179,7 @@ public final class SimulatedOperator {
                 Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
                     requests++;
                     request = method.getName();
+                    StoredMessages.request(clock.now(), request, arguments);
                     Supplier<Object> call = () -> {
                         try {
                             return method.invoke(fake, arguments);
@@ -195,6 +197,7 @@ public final class SimulatedOperator {
     /** Sends a request to the API server. */
     public <T> T kubernetes(Supplier<T> what) {
         request = "";
+        StoredMessages.request(clock.now(), Receiver.Kubernetes);
         return send(Receiver.Kubernetes, what).orElseThrow(() -> new KubernetesClientException("no answer", 500, null));
     }
 

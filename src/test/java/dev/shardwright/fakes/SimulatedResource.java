@@ -101,6 +101,11 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
     }
 
     @Override
+    public boolean wouldChange(S stored, S status) {
+        return !StoredMessages.asStored(status).equals(stored);
+    }
+
+    @Override
     public R write(R seen, S status) {
         return operator.kubernetes(() -> {
             if (version(seen) != version(resource)) {
@@ -108,7 +113,7 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
             }
             R before = resource;
             R next = copy();
-            next.setStatus(storesJson ? Serialization.clone(status) : status);
+            next.setStatus(StoredMessages.write(storesJson ? Serialization.clone(status) : status));
             store(next);
             written.add(status);
             afterWrite(before);
@@ -124,7 +129,7 @@ public class SimulatedResource<R extends CustomResource<?, S>, S> implements Wor
             }
             R next = copy();
             Map<String, String> all = new TreeMap<>(next.getMetadata().getAnnotations());
-            all.putAll(annotations);
+            all.putAll(StoredMessages.write(new TreeMap<>(annotations)));
             all.values().removeIf(Objects::isNull);
             next.getMetadata().setAnnotations(all);
             store(next);

@@ -2,6 +2,7 @@ package dev.shardwright.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,5 +31,10 @@ class LifecycleSimulationTest {
         if (Stories.ALL) {
             assertThat(outcomes).contains("deleted", "Managing", "DryRun", "PolicyConflict", "DeletionBlocked");
         }
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(10), seed -> new LifecycleStory(seed).simulate());
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.simulation;
 
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.kubernetes.StorageClass;
@@ -178,7 +179,7 @@ final class IncidentStory {
     private boolean isNamed() {
         return world.resource()
                 .condition("Stalled", "True")
-                .filter(c -> world.circumstances().isNamedIn(c.getMessage()))
+                .filter(c -> world.circumstances().isNamedIn(StoredMessages.readable(c.getMessage())))
                 .isPresent();
     }
 

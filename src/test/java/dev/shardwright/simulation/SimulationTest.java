@@ -3,6 +3,7 @@ package dev.shardwright.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Edit;
 import dev.shardwright.simulation.story.Story;
@@ -75,6 +76,15 @@ class SimulationTest {
                 SeedFiles.lines("incident-seeds.txt").stream().mapToLong(Long::parseLong),
                 seed -> IncidentStory.run(seed, false),
                 seed -> IncidentStory.run(seed, true).report(seed));
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(80), seed -> {
+            Simulation.Result result =
+                    IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed));
+            assertThat(result.failure()).as("seed %d", seed).isEmpty();
+        });
     }
 
     private static LongStream regressions() {

@@ -2,6 +2,7 @@ package dev.shardwright.simulation;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.shardwright.fakes.StoredMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ public final class Trace {
 
     /** Adds a line with the actor and the concatenated parts of the message. */
     public void log(String who, Object... what) {
+        StoredMessages.request(clock.now(), who, what);
         if (kept) {
             Duration at = Duration.ofMillis(clock.now());
             lines.add("%3d:%02d.%03d %-13s ".formatted(at.toMinutes(), at.toSecondsPart(), at.toMillisPart(), who)

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.fakes.StoredMessages;
+import dev.shardwright.simulation.kubernetes.TrialKubelet;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.function.Consumer;
@@ -184,6 +186,20 @@ class TrialStoriesTest {
             d.await("all nodes", world -> world.elasticsearch().liveMembers().size() == 3);
             d.apply(spec(POOLS));
         });
+    }
+
+    @Test
+    void failureThatTheRunningTemplateSharesIsSkippedWhateverItsStoredMessage() {
+        String config = "config: {" + TrialKubelet.FAILS_ONLY_IN_TRIALS + ": %d}";
+        Consumer<ScriptRunner> script = d -> {
+            List<String> before = nodes(d);
+            d.apply(spec(POOLS, config.formatted(2)));
+            d.await("new pods", world -> nodes(d).stream().noneMatch(before::contains));
+            assertThat(d.world().trials().created()).isEqualTo(4);
+        };
+        StoredMessages.assertNotRead(
+                "control",
+                () -> ScriptRunner.succeeds(spec(POOLS, config.formatted(1), "update: {trial: Auto}"), 3, script));
     }
 
     @Test

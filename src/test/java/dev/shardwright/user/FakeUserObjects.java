@@ -5,6 +5,7 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.connection.LinkState;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.status.EventWriter;
@@ -147,9 +148,12 @@ final class FakeUserObjects implements UserObjects {
 
     @Override
     public void report(ElasticUser user, ElasticUserStatus status) {
+        if (!status.equals(user.getStatus()) && StoredMessages.asStored(status).equals(user.getStatus())) {
+            return; // Only the scrambling has caused this write.
+        }
         writes.make(() -> {
             written.add("status of " + key(user));
-            user.setStatus(status);
+            user.setStatus(StoredMessages.write(status));
         });
     }
 }

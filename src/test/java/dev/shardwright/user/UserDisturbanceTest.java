@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.fakes.StoredMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +35,12 @@ class UserDisturbanceTest {
 
         assertThat(points).isGreaterThan(10);
         IntStream.range(0, points).forEach(point -> recovery(type, point));
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead("rotations", () -> story("Password", "ApiKey", 20));
+        StoredMessages.assertNotRead("recovery", () -> recovery("ApiKey", 5));
     }
 
     private static int recovery(String type, int killAt) {

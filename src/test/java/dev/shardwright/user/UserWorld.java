@@ -14,6 +14,7 @@ import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.elasticsearch.target.Authentication;
 import dev.shardwright.elasticsearch.target.Target;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
@@ -218,6 +219,7 @@ final class UserWorld {
         if (points++ == killAt) {
             throw new Killed();
         }
+        StoredMessages.request(clock.instant());
         change.run();
         if (points++ == killAt) {
             throw new Killed();

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -88,7 +89,7 @@ final class BackupGuarantees {
     private void afterStatus(HasMetadata resource) {
         if (resource instanceof Restore restore) {
             Matcher failed = Pattern.compile("could not restore shard 0 of (\\S+):")
-                    .matcher(restore.getStatus().conditions().getFirst().getMessage());
+                    .matcher(StoredMessages.readable(restore.getStatus().conditions().getFirst().getMessage()));
             if (failed.find() && reported.add(restore.getMetadata().getUid())) {
                 unread.add(cluster.indices
                         .get(failed.group(1))

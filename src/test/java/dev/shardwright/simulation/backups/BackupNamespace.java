@@ -10,6 +10,7 @@ import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.fakes.FakeConfigMaps;
 import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.repository.RepositoryStatuses;
@@ -165,9 +166,14 @@ public final class BackupNamespace extends NoKubernetes implements RepositorySta
         }
 
         @Override
+        public boolean wouldChange(S stored, S status) {
+            return !StoredMessages.asStored(status).equals(stored);
+        }
+
+        @Override
         public R write(R seen, S status) {
             return operator.kubernetes(() -> {
-                resource.setStatus(status);
+                resource.setStatus(StoredMessages.write(status));
                 afterStatus.accept(resource);
                 return resource;
             });
@@ -176,7 +182,7 @@ public final class BackupNamespace extends NoKubernetes implements RepositorySta
         @Override
         public R annotate(R seen, Map<String, String> annotations) {
             return operator.kubernetes(() -> {
-                resource.getMetadata().getAnnotations().putAll(annotations);
+                resource.getMetadata().getAnnotations().putAll(StoredMessages.write(new TreeMap<>(annotations)));
                 return resource;
             });
         }

@@ -2,6 +2,7 @@ package dev.shardwright.simulation.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,11 @@ class BackupSimulationTest {
                         .filter(violation -> violation.endsWith(BackupGuarantees.LOST))
                         .findFirst())
                 .isPresent();
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(50), BackupSimulationTest::simulateAndCheck);
     }
 
     private static BackupStory simulateAndCheck(long seed) {

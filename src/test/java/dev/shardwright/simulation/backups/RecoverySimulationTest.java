@@ -2,6 +2,7 @@ package dev.shardwright.simulation.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.backups.RecoveryStory.Plot;
@@ -41,5 +42,11 @@ class RecoverySimulationTest {
     void noControllerWaitsForATimer() {
         assertThat(new RecoveryStory(Plot.Undisturbed, 0).simulate().handOvers())
                 .isLessThan(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noDecisionReadsAStoredMessage(Plot plot) {
+        StoredMessages.assertNotRead(plot.name(), () -> new RecoveryStory(plot, 0).simulate());
     }
 }

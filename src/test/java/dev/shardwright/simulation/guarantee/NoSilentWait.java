@@ -2,6 +2,7 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Convergence;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.kubernetes.StorageClass;
@@ -52,7 +53,7 @@ final class NoSilentWait implements Guarantee {
         Condition stalled = world.resource()
                 .condition("Stalled", "True")
                 .orElseThrow(() -> broken("no progress for 15 minutes, and Stalled is not True: ", difference));
-        if (!REFUSALS.contains(stalled.getReason()) && !world.circumstances().isNamedIn(stalled.getMessage())) {
+        if (!REFUSALS.contains(stalled.getReason()) && !world.circumstances().isNamedIn(StoredMessages.readable(stalled.getMessage()))) {
             throw broken("Stalled does not name the cause: ", stalled.getReason(), ": ", stalled.getMessage());
         }
     }

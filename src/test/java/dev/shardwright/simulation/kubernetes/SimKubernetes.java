@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -7,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The Kubernetes API as the operator uses it. */
 public final class SimKubernetes implements KubernetesApi {
@@ -79,7 +81,7 @@ public final class SimKubernetes implements KubernetesApi {
         interruptions.before(effect);
         listener.patches(object);
         writes++;
-        T written = serverSide.patchMetadata(object, labels, annotations);
+        T written = serverSide.patchMetadata(object, labels, StoredMessages.write(new TreeMap<>(annotations)));
         trace.log("operator", effect);
         interruptions.after(effect);
         return written;

@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 
 /** Schedules and runs trial pods. They run once, have no volume claim, and no grace period. */
 public final class TrialKubelet {
+    /** Nodes start with this setting, but trial pods do not. */
+    public static final String FAILS_ONLY_IN_TRIALS = "simulated.needs_node";
+
     private final VirtualClock clock;
     private final SeededRandom random;
     private final ObjectStore store;
@@ -78,6 +81,8 @@ public final class TrialKubelet {
             report(pod, PodStatuses.waiting("ImagePullBackOff"));
         } else if (isBroken(settings, containers)) {
             report(pod, ended("java.lang.IllegalArgumentException: unknown setting [simulated.invalid]"));
+        } else if (settings.contains(FAILS_ONLY_IN_TRIALS)) {
+            report(pod, ended("java.io.IOException: " + pod.getMetadata().getName() + " is unknown at " + clock.instant()));
         } else {
             report(
                     pod,

@@ -22,6 +22,7 @@ import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
 import dev.shardwright.cluster.status.StatusPace;
 import dev.shardwright.cluster.status.StatusReport;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.status.StatusGate;
@@ -133,7 +134,7 @@ public final class SimOperator {
 
         @Override
         public Optional<Duration> publish(ReconcileResult result, StatusPace pace) {
-            ElasticClusterStatus status = StatusReport.of(result);
+            ElasticClusterStatus status = StoredMessages.asStored(StatusReport.of(result));
             return switch (pace.decide(result.cluster(), status, result.now())) {
                 case StatusGate.Decision.Same() -> Optional.empty();
                 case StatusGate.Decision.Later(var after) -> Optional.of(after);
@@ -290,7 +291,7 @@ public final class SimOperator {
     private Optional<Duration> write(OperatorProcess l, ElasticClusterStatus status) {
         try {
             interruptions.before("status");
-            resource.report(status);
+            resource.report(StoredMessages.write(status));
             statusWrites++;
             l.seen = resource.live();
             if (trace.isKept()) {

@@ -5,6 +5,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Routing;
@@ -65,7 +66,7 @@ public final class User {
         int more = spec.update().maxSurge() + 1;
         if (world.resource()
                 .condition("Stalled", "True")
-                .filter(c -> c.getMessage().contains("Raise spec.update.maxSurge to " + more))
+                .filter(c -> StoredMessages.readable(c.getMessage()).contains("Raise spec.update.maxSurge to " + more))
                 .isPresent()) {
             world.trace().log("user", "raises the surge");
             world.edit(new SpecEditor(spec).surge(more));

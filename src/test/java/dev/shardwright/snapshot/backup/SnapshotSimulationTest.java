@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,5 +29,10 @@ class SnapshotSimulationTest {
             }
         }
         assertThat(ends).contains("Completed", "Partial", "Failed", "NameTaken");
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(200), seed -> new SnapshotStory(seed).simulate());
     }
 }

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.List;
 import java.util.Map;
@@ -47,5 +48,10 @@ class MigrationSimulationTest {
                             "CountMismatch",
                             "Partial");
         }
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new MigrationStory(seed).simulate());
     }
 }

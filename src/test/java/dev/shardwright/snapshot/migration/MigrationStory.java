@@ -10,6 +10,7 @@ import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.simulation.VirtualClock;
@@ -404,7 +405,7 @@ final class MigrationStory extends MigrationWorld {
                 .filter(c -> c.getStatus().equals("False"))
                 .filter(c -> c.getReason().equals("ServiceUnclear")
                         || (secretReleased && c.getReason().equals("SecretMissing")))
-                .filter(c -> c.getMessage().contains("shardwright.dev/force-delete"));
+                .filter(c -> StoredMessages.readable(c.getMessage()).contains("shardwright.dev/force-delete"));
         if (why.isEmpty()) {
             violations.add("the Migration still exists and does not report why: " + resource.getStatus());
         }

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.List;
 import java.util.Map;
@@ -57,5 +58,10 @@ class RestoreSimulationTest {
                     .as("-Drestore.seed=%d -Drestore.runs=1%n%s", seed, String.join("\n", story.trace()))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(200), seed -> new RestoreStory(seed).simulate());
     }
 }

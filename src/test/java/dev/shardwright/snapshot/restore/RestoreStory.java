@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.Counts;
@@ -500,7 +501,7 @@ final class RestoreStory extends RestoreWorld {
                 cluster.violations.add("the Restore is wrongly reported as verified: " + cluster.matchesSnapshot);
             }
             if (reason.equals("PartlyVerified") == (others == 0)
-                    || !status.conditions().getFirst().getMessage().contains(uncomparedIndex)) {
+                    || !StoredMessages.readable(status.conditions().getFirst().getMessage()).contains(uncomparedIndex)) {
                 cluster.violations.add("the index that was not compared is not reported: " + uncomparedIndex);
             }
         }

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.Stories;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,5 +29,10 @@ class ScheduleStoriesTest {
         if (Stories.ALL) {
             assertThat(happened.keySet()).as("every event occurs in some story").contains(Story.Event.values());
         }
+    }
+
+    @Test
+    void noDecisionReadsAStoredMessage() {
+        StoredMessages.assertNotRead(Stories.outOf(20), seed -> new Story(seed).simulate());
     }
 }
