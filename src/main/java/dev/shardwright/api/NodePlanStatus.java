@@ -22,7 +22,11 @@ public record NodePlanStatus(
         String blockedBy,
 
         @JsonPropertyDescription("What the node waits for, or why it fails.")
-        String message) {
+        String message,
+
+        @JsonPropertyDescription(
+                "True if a new volume was requested for the node, and other nodes have all of its data. Absent otherwise.")
+        Boolean drained) {
 
     public enum Intent {
         Keep,

@@ -58,6 +58,7 @@ record KibanaReport(Optional<KibanaStatus> status, Duration next) {
                         .collect(Collectors.joining(",")),
                 isComplete ? current.map(Rendering::trustedAuthorities).orElse(null) : null,
                 conditions.waitingSince(),
+                conditions.progress(),
                 conditions.all());
     }
 

@@ -116,6 +116,7 @@ record ObservedCluster(
         }
         return new KibanaFinding(
                 why.reason(),
-                why.message() + " (nodes with it: " + facts().get().oldest() + ")");
+                why.message() + " (nodes with it: " + facts().get().oldest() + ")",
+                facts().get().versions().first() + "/" + facts().get().oldest());
     }
 }

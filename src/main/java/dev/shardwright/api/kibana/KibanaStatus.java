@@ -38,6 +38,10 @@ public record KibanaStatus(
         String waitingSince,
 
         @JsonPropertyDescription(
+                "While Kibana waits for the upgrade of its cluster or for a Snapshot: a value that changes with their progress.")
+        String progress,
+
+        @JsonPropertyDescription(
                 "Ready: all pods answer requests. Reconciling: a change is in progress. Stalled: a user must do something.")
         List<Condition> conditions)
         implements HasConditions {

@@ -37,6 +37,9 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("How many nodes verified it.")
         Integer verifiedNodes,
 
+        @JsonPropertyDescription("What that check has found.")
+        String verifiedMessage,
+
         @JsonPropertyDescription("The snapshot that was read then. The next check reads it again.")
         String readSnapshot,
 

@@ -2,8 +2,10 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.cluster.resources.TrialRecord.Failure;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -23,8 +25,9 @@ import java.util.stream.Stream;
  *
  * @param message what the pod waits for, or the cause and what to do
  * @param staysUseful whether a failed pod may still start, or the message refers to its log
+ * @param unexplained a failure that may come from the differences between a trial pod and a node
  */
-public record TrialVerdict(State state, String message, boolean staysUseful) {
+public record TrialVerdict(State state, String message, boolean staysUseful, Optional<Failure> unexplained) {
     private static final Duration SCHEDULING = Duration.ofMinutes(1);
 
     /** A registry can be busy for a moment. */
@@ -42,6 +45,15 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
 
     private static final Pattern DISPLACED =
             Pattern.compile("^(Terminated|NodeShutdown|Preempting):|^Evicted: .*The node (was low|had condition)");
+
+    /** Times, addresses, durations and IDs. Other numbers, such as an HTTP status, tell two errors apart. */
+    private static final Pattern OF_ONE_RUN = Pattern.compile("\\d+[-:./,T]\\d[-:./,T\\d]*|\\d{4,}|\\d+(?= ?(m?s|(milli)?seconds)\\b)");
+
+    private static final int LONGEST_ERROR = 500;
+
+    private TrialVerdict(State state, String message, boolean staysUseful) {
+        this(state, message, staysUseful, Optional.empty());
+    }
 
     /** The verdict on a pod that is not being deleted. */
     public static TrialVerdict of(Pod pod, Observation seen, Instant now) {
@@ -66,7 +78,9 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
                     ? Optional.of(new ExitCause(pod, Names.CONTAINER, end.get()).text())
                     : NodeCondition.failure(pod, container);
             if (failure.isPresent()) {
-                return judged(pod, failure.get(), age);
+                TrialVerdict verdict = judged(pod, failure.get(), age);
+                return new TrialVerdict(
+                        verdict.state, verdict.message, verdict.staysUseful, unexplainedFailure(pod, container));
             }
         }
         NodeCondition condition = NodeCondition.of(pod);
@@ -117,12 +131,19 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
     }
 
     /**
-     * Whether the failure may come from the differences between a trial pod and a node. A refused setting, a missing object or
-     * a failed step of the operator would also stop a node, even if the running template has the same fault.
+     * A refused setting, a missing object or a failed step of the operator would also stop a node, even if the running
+     * template has the same fault.
      */
-    public boolean mayBeOfTheTrial(Pod pod) {
-        return state == State.Failed
-                && tried(pod).stream().anyMatch(container -> hasFailedForUnknownCause(pod, container));
+    private static Optional<Failure> unexplainedFailure(Pod pod, ContainerStatus container) {
+        if (!hasFailedForUnknownCause(pod, container)) {
+            return Optional.empty();
+        }
+        ContainerStateTerminated end = container.getState().getTerminated();
+        String error = ExitCause.OUT_OF_MEMORY.equals(end.getReason())
+                ? end.getReason()
+                : LogTail.error(Objects.toString(end.getMessage(), "")).orElse("");
+        String lasting = OF_ONE_RUN.matcher(error.replace(TrialPod.CONTROL, "")).replaceAll("#");
+        return Optional.of(new Failure(container.getName(), end.getExitCode(), ShortText.of(lasting, LONGEST_ERROR)));
     }
 
     private static boolean hasFailedForUnknownCause(Pod pod, ContainerStatus container) {
@@ -133,15 +154,6 @@ public record TrialVerdict(State state, String message, boolean staysUseful) {
         return Names.CONTAINER.equals(container.getName())
                 ? !new ExitCause(pod, Names.CONTAINER, end).isOfConfiguration()
                 : !TrialPod.isOfOperator(container.getName());
-    }
-
-    /** Whether this verdict on a control pod is that failure. Times and names differ between two pods. */
-    public boolean isSameFailure(String other) {
-        return state == State.Failed && outline(message).equals(outline(other));
-    }
-
-    private static String outline(String text) {
-        return text.replace(TrialPod.CONTROL, "").replaceAll("(?<!exit code )\\b\\d+|(?<=T)\\d+", "");
     }
 
     /** The times at which the verdict on a pod that does not change can become another one. */

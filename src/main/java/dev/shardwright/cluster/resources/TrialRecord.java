@@ -37,6 +37,7 @@ public record TrialRecord(List<String> started, Result last) {
      * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
      * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
      * @param needsControl whether the running template must still be tried, to see whether the change is the cause
+     * @param failure what that control is compared with; null if none is needed
      */
     public record Result(
             String revision,
@@ -45,7 +46,8 @@ public record TrialRecord(List<String> started, Result last) {
             String at,
             String pod,
             String inputs,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsControl) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsControl,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Failure failure) {
         public Result {
             message = Objects.toString(message, "");
             pod = Objects.toString(pod, "");
@@ -54,7 +56,7 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A result that no trial pod has shown. */
         public static Result withoutPod(String revision, State state, String message, Instant now) {
-            return new Result(revision, state, message, Timestamps.text(now), "", "", false);
+            return new Result(revision, state, message, Timestamps.text(now), "", "", false, null);
         }
 
         /** Whether Elasticsearch did not start in a trial pod. */
@@ -64,13 +66,20 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A copy of this result with the time at which it was found again. */
         Result confirmed(String time) {
-            return new Result(revision, state, message, time, pod, inputs, false);
+            return new Result(revision, state, message, time, pod, inputs, false, null);
         }
 
         public Instant time() {
             return Timestamps.parse(at).orElse(Instant.EPOCH);
         }
     }
+
+    /**
+     * How a container of a trial pod has ended.
+     *
+     * @param error the error in its log, without what differs between two pods; empty if there is none
+     */
+    public record Failure(String container, int exitCode, String error) {}
 
     public TrialRecord {
         started = started == null
@@ -90,10 +99,14 @@ public record TrialRecord(List<String> started, Result last) {
         }
     }
 
-    /** The result of the last trial, if that was of this revision. */
+    /**
+     * The result of the last trial, if that was of this revision. Releases up to 511e860a stored no failure for the control,
+     * so such a trial is repeated.
+     */
     public Optional<Result> resultOf(String revision) {
         return Optional.ofNullable(last)
                 .filter(result -> revision.equals(result.revision()))
+                .filter(result -> !result.needsControl() || result.failure() != null)
                 .filter(result -> result.state() != null && result.state() != State.Running);
     }
 
@@ -128,7 +141,8 @@ public record TrialRecord(List<String> started, Result last) {
                                 last.at,
                                 last.pod,
                                 last.inputs,
-                                false)
+                                false,
+                                null)
                         : last.confirmed(last.at));
     }
 

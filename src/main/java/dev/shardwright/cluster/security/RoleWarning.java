@@ -8,14 +8,12 @@ import dev.shardwright.cluster.security.RoleChecks.Definition;
 import dev.shardwright.cluster.security.RoleChecks.Role;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.kubernetes.status.Conditions;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Names the roles of the spec that do not work. It is the last part of the condition CredentialsValid. */
 public final class RoleWarning {
-    private static final String BEGINNING = "spec.auth: the role ";
     private static final int ROLES_SHOWN = 8;
     private static final int NAMES_SHOWN = 5;
     private static final int LONGEST_NAME = 100;
@@ -28,18 +26,17 @@ public final class RoleWarning {
                 .flatMap(role -> states
                         .apply(role)
                         .flatMap(state -> problem(role, state))
-                        .map(problem -> BEGINNING + shown(role.name()) + users(role) + problem)
+                        .map(problem -> "spec.auth: the role " + shown(role.name()) + users(role) + problem)
                         .stream())
                 .toList();
         return messages.isEmpty() ? Optional.empty() : Optional.of(warning(first(messages, ROLES_SHOWN, "; ")));
     }
 
-    /** The warning that the status has. */
+    /** The warning that the status has. It comes last, so the condition has its reason only if it has no other. */
     public static Optional<Problem> reported(ElasticCluster cluster) {
         return Conditions.find(cluster, ConditionType.CredentialsValid.name())
-                .map(Condition::getMessage)
-                .filter(message -> message.contains(BEGINNING))
-                .map(message -> warning(message.substring(message.indexOf(BEGINNING))));
+                .filter(ConditionReason.RoleNotEffective::isOf)
+                .map(condition -> warning(condition.getMessage()));
     }
 
     private static Problem warning(String message) {

@@ -63,6 +63,11 @@ public record KibanaConditions(
         return since().map(Timestamps::text).orElse(null);
     }
 
+    /** The value for status.progress; null if it has none. */
+    public String progress() {
+        return work().map(KibanaFinding::progress).orElse(null);
+    }
+
     private Condition ready() {
         int replicas = kibana.getSpec().replicas();
         if (replicas == 0) {

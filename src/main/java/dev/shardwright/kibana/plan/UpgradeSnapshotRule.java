@@ -7,6 +7,7 @@ import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -70,8 +71,13 @@ public sealed interface UpgradeSnapshotRule {
                 new Hold(new KibanaFinding(
                         KibanaReason.TakingSnapshot,
                         "Snapshot " + name + " saves the saved objects of Kibana before the upgrade"
-                                + succeeded.map(c -> ": " + c.getMessage()).orElse("")));
+                                + succeeded.map(c -> ": " + c.getMessage()).orElse(""),
+                        succeeded.map(c -> progress(c, snapshot)).orElse(null)));
         };
+    }
+
+    private static String progress(Condition succeeded, Snapshot snapshot) {
+        return succeeded.getReason() + "/" + Objects.requireNonNullElse(snapshot.getStatus().percent(), 0);
     }
 
     private static UpgradeSnapshotRule failed(String message) {

@@ -2,7 +2,6 @@ package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.kibana.Kibana;
-import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -13,7 +12,7 @@ import java.util.Objects;
 final class WaitRule {
     private WaitRule() {}
 
-    /** Progress is a new spec, another reason to wait, or a pod that has become ready. */
+    /** Progress is a new spec, another reason to wait, a step of what it waits for, or a pod that has become ready. */
     static Instant since(Kibana kibana, KibanaFinding work, Rollout rollout, Instant now) {
         Instant stored = Conditions.find(kibana, ConditionType.Reconciling.name())
                 .filter(before -> isSameWait(kibana, before, work))
@@ -22,13 +21,11 @@ final class WaitRule {
         return rollout.lastStart().filter(stored::isBefore).orElse(stored);
     }
 
-    /** The messages about the upgrade of the cluster and about a Snapshot contain their progress. */
     private static boolean isSameWait(Kibana kibana, Condition before, KibanaFinding work) {
-        boolean showsProgress =
-                work.reason() == KibanaReason.WaitingForVersion || work.reason() == KibanaReason.TakingSnapshot;
+        String progress = kibana.getStatus().progress();
         return work.reason().isOf(before)
                 && Objects.equals(
                         before.getObservedGeneration(), kibana.getMetadata().getGeneration())
-                && (!showsProgress || before.getMessage().equals(work.message()));
+                && (progress == null || progress.equals(work.progress()));
     }
 }

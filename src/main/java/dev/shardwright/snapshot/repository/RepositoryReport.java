@@ -93,7 +93,14 @@ record RepositoryReport(
     /** The earlier result is still valid, also for the current generation of the resource. */
     SnapshotRepositoryStatus unchanged() {
         Condition ready = ready().orElseThrow();
-        return with(ready.getStatus(), ready::getReason, ready.getMessage());
+        String found = resource.getStatus().verifiedMessage();
+        boolean showsCheck = found != null && RepositoryReadiness.isVerified(resource);
+        return with(ready.getStatus(), ready::getReason, showsCheck ? found + warning() : ready.getMessage());
+    }
+
+    /** The warning follows the spec, also between two checks. */
+    private String warning() {
+        return resource.getSpec().allowSecondWriter() ? SECOND_WRITER : "";
     }
 
     /**
@@ -131,9 +138,11 @@ record RepositoryReport(
                         .map(writer -> writer.location().text())
                         .orElse(null)
                 : null;
+        String message = notDurable.orElse(proof + others);
         return next().uuid(found.uuid().orElse(null))
                 .verifiedAt(Timestamps.text(at))
                 .verifiedNodes(nodes)
+                .verifiedMessage(message)
                 .readSnapshot(read.orElse(null))
                 .writesTo(writesTo)
                 .doubt(doubt.orElse(null))
@@ -143,8 +152,8 @@ record RepositoryReport(
                 .ownRegistrations(own.digests())
                 .conditions(
                         notDurable.isPresent()
-                                ? conditions("False", SnapshotReason.StorageNotDurable, notDurable.get(), doubt)
-                                : conditions("True", SnapshotReason.Verified, proof + others, doubt))
+                                ? conditions("False", SnapshotReason.StorageNotDurable, message + warning(), doubt)
+                                : conditions("True", SnapshotReason.Verified, message + warning(), doubt))
                 .build();
     }
 
@@ -174,11 +183,8 @@ record RepositoryReport(
     }
 
     private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
-        // The warning follows the spec, also between two checks.
-        String text = message.replace(SECOND_WRITER, "")
-                + (ready.equals("True") && resource.getSpec().allowSecondWriter() ? SECOND_WRITER : "");
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
-                .conditions(conditions(ready, reason, text, Doubt.in(resource)))
+                .conditions(conditions(ready, reason, message, Doubt.in(resource)))
                 .build();
     }
 

@@ -21,8 +21,6 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
     /** Skipped runs are counted only up to this number. */
     static final int MANY = 100;
 
-    static final String SKIPPED = "skipped: ";
-
     static RecordedTimes ofRuns(SnapshotScheduleStatus status) {
         return status == null
                 ? none()
@@ -67,6 +65,13 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
         return new RecordedTimes(Optional.of(resumed), last, skipped);
     }
 
+    /** Whether both records are equal, apart from the words for why a run was skipped. */
+    boolean hasTimesOf(RecordedTimes other) {
+        return followed.equals(other.followed)
+                && last.equals(other.last)
+                && skipped.map(ScheduledRun::name).equals(other.skipped.map(ScheduledRun::name));
+    }
+
     /** The record without a schedule in the spec. */
     RecordedTimes followingNothing() {
         return new RecordedTimes(Optional.empty(), last, skipped);
@@ -81,7 +86,7 @@ record RecordedTimes(Optional<FollowedTimes> followed, Optional<Instant> last, O
     /** The run that was due at this time is skipped. */
     RecordedTimes skipped(String name, Instant due, String why) {
         return new RecordedTimes(
-                followed, handled(due).last(), Optional.of(new ScheduledRun(name, due.toString(), SKIPPED + why)));
+                followed, handled(due).last(), Optional.of(new ScheduledRun(name, due.toString(), "skipped: " + why)));
     }
 
     /**

@@ -61,7 +61,7 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                 .toList();
         List<Failure> delayed =
                 failures.stream().filter(f -> f.until().isAfter(now)).toList();
-        boolean isRecorded = run.times().equals(runs) && drill.times().equals(drills);
+        boolean isRecorded = run.times().hasTimesOf(runs) && drill.times().hasTimesOf(drills);
 
         List<String> notes = new ArrayList<>();
         if (!view.mayDrill()) {

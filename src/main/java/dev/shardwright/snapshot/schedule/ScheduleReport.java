@@ -80,9 +80,11 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
 
     /** A skipped drill never hides a failure that no later drill has answered. */
     private Optional<ScheduledRun> failedDrill(Optional<ScheduledRun> known, Optional<ScheduledRun> proof) {
+        boolean wasSkipped =
+                due(known).equals(due(RecordedTimes.ofDrills(view.schedule().getStatus()).skipped()));
         Optional<ScheduledRun> failed = newer(
                 ended(drill -> !DrillRun.isVerified(drill.restore()) && !drill.lackedRoom()),
-                known.filter(drill -> !String.valueOf(drill.message()).startsWith(RecordedTimes.SKIPPED)));
+                wasSkipped ? Optional.empty() : known);
         return failed.isPresent() && newer(failed, proof).equals(failed)
                 ? failed
                 : newer(failed, newer(drills.skipped(), known));

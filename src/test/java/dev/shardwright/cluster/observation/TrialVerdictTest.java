@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
+import dev.shardwright.cluster.resources.TrialPod;
+import dev.shardwright.cluster.resources.TrialRecord;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -88,5 +91,41 @@ class TrialVerdictTest {
                         .endStatus()
                         .build()))
                 .isEqualTo(isDisplaced);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2026-05-01T12:00:01Z error: POD is unknown    | words | 1 | 2026-05-01T12:03:44Z error: POD is unknown     | true
+            10.1.0.7:41022 failed to connect after 3 ms   | words | 1 | 10.1.2.19:52110 failed to connect after 12 ms  | true
+            the server returned error 404                 | words | 1 | the server returned error 403                  | false
+            line 3: syntax error                          | words | 1 | line 7: syntax error                           | false
+            error                                         | words | 2 | error                                          | false
+            error                                         | other | 1 | error                                          | false
+            """)
+    void controlFailsAlikeOnlyWithTheSameContainerExitCodeAndError(
+            String log, String container, int exitCode, String logOfControl, boolean isSame) {
+        TrialRecord.Failure ofTrial = failure("es-all-trial", "words", 1, log);
+        TrialRecord.Failure ofControl = failure("es-all-trial" + TrialPod.CONTROL, container, exitCode, logOfControl);
+
+        assertThat(ofTrial.equals(ofControl)).isEqualTo(isSame);
+    }
+
+    @Test
+    void trialWhoseControlHasNothingToCompareWithIsRepeated() {
+        TrialRecord stored = Serialization.unmarshal(
+                "last: {revision: r, state: Failed, message: m, pod: uid, needsControl: true}", TrialRecord.class);
+
+        assertThat(stored.resultOf("r")).isEmpty();
+    }
+
+    private static TrialRecord.Failure failure(String name, String container, int exitCode, String log) {
+        Pod pod = Serialization.unmarshal("""
+                metadata: {name: %s, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+                spec: {nodeName: host, containers: []}
+                status: {initContainerStatuses: [{name: %s, state: {terminated: {exitCode: %d, message: "%s"}}}]}
+                """.formatted(name, Fixtures.NOW, container, exitCode, log.replace("POD", name)), Pod.class);
+        return TrialVerdict.of(pod, new World(Fixtures.cluster()).observe(), Fixtures.NOW)
+                .unexplained()
+                .orElseThrow();
     }
 }

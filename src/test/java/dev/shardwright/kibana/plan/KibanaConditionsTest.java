@@ -7,6 +7,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaStatus;
+import dev.shardwright.fakes.MessageScrambler;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,7 +50,7 @@ class KibanaConditionsTest {
         Rollout rollout = Rollout.of(pods, minute(minute));
         KibanaConditions conditions = new KibanaConditions(
                 kibana, rollout, rollout.isComplete("", 2), noAnswer, refusal, findings, "", minute(minute));
-        kibana.setStatus(new KibanaStatus(1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.all()));
+        kibana.setStatus(new KibanaStatus(1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.progress(), conditions.all()));
         return stalled().getStatus() + " " + stalled().getReason();
     }
 
@@ -166,10 +167,27 @@ class KibanaConditionsTest {
     }
 
     @Test
-    void progressStartsTheTimeAgain() {
-        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "3 nodes"));
+    void otherWordsAreNoProgress() {
+        findings = List.of(new KibanaFinding(KibanaReason.TakingSnapshot, "waits", "Running/5"));
         at(0);
-        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "2 nodes"));
+        kibana.setStatus(MessageScrambler.scramble(kibana.getStatus()));
+        assertThat(at(15)).isEqualTo("True NoProgress");
+    }
+
+    @Test
+    void oneProblemDoesNotHideAnother() {
+        findings = List.of(
+                new KibanaFinding(KibanaReason.SecretMissing, "create the Secret"),
+                new KibanaFinding(KibanaReason.NewerThanCluster, "upgrade the cluster"));
+        assertThat(at(1, container(0, CRASH, "{}"))).isEqualTo("True SecretMissing");
+        assertThat(stalled().getMessage()).contains("create the Secret", "upgrade the cluster", "kb-1");
+    }
+
+    @Test
+    void progressStartsTheTimeAgain() {
+        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "waits", "3"));
+        at(0);
+        findings = List.of(new KibanaFinding(KibanaReason.WaitingForVersion, "waits", "2"));
         assertThat(at(20)).isEqualTo(CALM);
         findings = List.of();
         assertThat(at(40, "", "")).as("another reason").isEqualTo(CALM);

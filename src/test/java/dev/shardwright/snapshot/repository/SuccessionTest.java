@@ -7,6 +7,8 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.fakes.MessageScrambler;
+import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.trust.RepositoryReadiness;
@@ -92,6 +94,19 @@ class SuccessionTest {
         assertThat(writes()).isTrue();
         assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
         assertThat(world.resource.getStatus().earlier().succeeded()).isFalse();
+    }
+
+    @Test
+    void warningFollowsTheSpecWhateverTheStoredMessage() {
+        spec("allowSecondWriter: true");
+        world.reconcile();
+        assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
+        world.resource.setStatus(MessageScrambler.scramble(world.resource.getStatus()));
+
+        spec("");
+        world.reconcile();
+
+        assertThat(StoredMessages.readable(world.ready().getMessage())).doesNotContain("Warning");
     }
 
     @Test

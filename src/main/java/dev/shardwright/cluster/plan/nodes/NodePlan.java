@@ -79,6 +79,7 @@ public record NodePlan(
                 intent(),
                 state().name(),
                 blockedBy.map(NodeRule::name).orElse(null),
-                message.isEmpty() ? null : message);
+                message.isEmpty() ? null : message,
+                replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null);
     }
 }

@@ -9,8 +9,9 @@ import java.util.Optional;
  *
  * @param message the message of the node
  * @param refusal why only a user can continue; empty if the replacement goes on by itself
+ * @param isDrained whether the user can delete the claim now
  */
-public record VolumeReplacement(NodeView node, Phase phase, String message, Optional<ConditionReason> refusal) {
+public record VolumeReplacement(NodeView node, Phase phase, String message, Optional<ConditionReason> refusal, boolean isDrained) {
     /** The steps of the replacement of a volume. */
     public enum Phase {
         /** Nothing: the host may still come back. */
@@ -24,10 +25,14 @@ public record VolumeReplacement(NodeView node, Phase phase, String message, Opti
     }
 
     public static VolumeReplacement of(NodeView node, Phase phase, String message) {
-        return new VolumeReplacement(node, phase, message, Optional.empty());
+        return new VolumeReplacement(node, phase, message, Optional.empty(), false);
+    }
+
+    public static VolumeReplacement drained(NodeView node, String message) {
+        return new VolumeReplacement(node, Phase.DRAIN, message, Optional.empty(), true);
     }
 
     public static VolumeReplacement refused(NodeView node, ConditionReason reason, String message) {
-        return new VolumeReplacement(node, Phase.BLOCKED, message, Optional.of(reason));
+        return new VolumeReplacement(node, Phase.BLOCKED, message, Optional.of(reason), false);
     }
 }

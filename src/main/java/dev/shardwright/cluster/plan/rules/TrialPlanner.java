@@ -166,7 +166,7 @@ public final class TrialPlanner {
                 pod.map(found -> TrialVerdict.of(found, seen, now)).filter(found -> found.state() != State.Running);
         if (verdict.isPresent()) {
             TrialRecord after = record.afterControl(
-                    verdict.get().isSameFailure(record.last().message()));
+                    verdict.get().unexplained().equals(Optional.of(record.last().failure())));
             return trial(after.last(), Optional.of(new Step.Finish(after)));
         }
         pod.ifPresent(needed::add);
@@ -212,6 +212,10 @@ public final class TrialPlanner {
         if (verdict.staysUseful()) {
             needed.add(pod);
         }
+        boolean needsControl = failure.isEmpty()
+                && keepsTemplate()
+                && verdict.unexplained().isPresent()
+                && withRunningRevisions().started().contains(Observation.revisionOf(set.orElseThrow()));
         Result found = new Result(
                 wanted,
                 verdict.state(),
@@ -219,10 +223,8 @@ public final class TrialPlanner {
                 Timestamps.text(now),
                 pod.getMetadata().getUid(),
                 Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""),
-                failure.isEmpty()
-                        && keepsTemplate()
-                        && verdict.mayBeOfTheTrial(pod)
-                        && withRunningRevisions().started().contains(Observation.revisionOf(set.orElseThrow())));
+                needsControl,
+                needsControl ? verdict.unexplained().orElseThrow() : null);
         TrialRecord after = withRunningRevisions().with(found);
         return trial(after.last(), Optional.of(new Step.Finish(after)));
     }

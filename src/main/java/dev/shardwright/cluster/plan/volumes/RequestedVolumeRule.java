@@ -24,7 +24,7 @@ import java.util.Optional;
  * not delete it. From then on, {@code DeletedVolumes} decides, and the annotation ends with the claim.
  */
 public final class RequestedVolumeRule {
-    /** The kubectl plugin waits for a message with this start. */
+    /** The kubectl plugin of releases up to 511e860a waits for a message with this start. */
     private static final String DRAINED = "Drained: ";
 
     private static final String REQUESTED = "ReplaceVolume: ";
@@ -89,11 +89,13 @@ public final class RequestedVolumeRule {
             return VolumeReplacement.refused(
                     node, ConditionReason.NoRoomForShards, REQUESTED + obstacle.get() + cancel);
         }
-        String message = RemovalRules.drainInProgress(node, s, nothing)
-                .map(progress -> REQUESTED + progress)
-                .orElse(DRAINED
-                        + "other nodes have all of its data. To give it a new volume: kubectl delete pvc --wait=false "
+        Optional<String> progress = RemovalRules.drainInProgress(node, s, nothing);
+        if (progress.isPresent()) {
+            return VolumeReplacement.of(node, Phase.DRAIN, REQUESTED + progress.get());
+        }
+        return VolumeReplacement.drained(
+                node,
+                DRAINED + "other nodes have all of its data. To give it a new volume: kubectl delete pvc --wait=false "
                         + claim + cancel);
-        return VolumeReplacement.of(node, Phase.DRAIN, message);
     }
 }

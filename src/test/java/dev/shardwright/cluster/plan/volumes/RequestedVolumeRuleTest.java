@@ -45,6 +45,7 @@ class RequestedVolumeRuleTest {
         assertThat(drained().node(NODE).message())
                 .startsWith("Drained: ")
                 .contains("kubectl delete pvc --wait=false data-es-data-0");
+        assertThat(drained().node(NODE).toStatus().drained()).isTrue();
         assertThat(drained().plan().actions()).isEmpty();
         assertThat(drained().steps()).isEmpty();
         assertThat(Set.of(
@@ -52,6 +53,7 @@ class RequestedVolumeRuleTest {
                         drained().answers(a -> a.shards("logs/0: es-data-0>es-data-1")),
                         drained().answers(a -> a.shards("logs/0: -")),
                         drained().failing(FailureKind.TIMED_OUT)))
+                .allMatch(scene -> scene.node(NODE).toStatus().drained() == null)
                 .allSatisfy(scene -> assertThat(scene.node(NODE).message()).startsWith("ReplaceVolume: "));
     }
 
