@@ -219,7 +219,7 @@ final class UserWorld {
         if (points++ == killAt) {
             throw new Killed();
         }
-        StoredMessages.request(clock.instant());
+        StoredMessages.request(now);
         change.run();
         if (points++ == killAt) {
             throw new Killed();

@@ -7,6 +7,7 @@ import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.backups.RecoveryStory.Plot;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,9 @@ class RecoverySimulationTest {
     @ParameterizedTest
     @EnumSource
     void noDecisionReadsAStoredMessage(Plot plot) {
-        StoredMessages.assertNotRead(plot.name(), () -> new RecoveryStory(plot, 0).simulate());
+        // The first story also takes the snapshot that all of them share, so both are created outside the comparison.
+        Iterator<RecoveryStory> stories =
+                List.of(new RecoveryStory(plot, 0), new RecoveryStory(plot, 0)).iterator();
+        StoredMessages.assertNotRead(plot.name(), () -> stories.next().simulate());
     }
 }

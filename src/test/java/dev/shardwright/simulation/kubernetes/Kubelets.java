@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -254,7 +255,7 @@ public final class Kubelets {
         running.put(pod.getMetadata().getUid(), process);
         report(pod, process.status(false));
         trace.log("kubelet", "starts ", node.name(), ", ", version, ", ", prepare.report());
-        if (pod.getSpec().getContainers().getFirst().getReadinessProbe().getTcpSocket() != null) {
+        if (ReadinessProbe.needsPort(pod.getSpec())) {
             elasticsearch.probeByPort(node);
         }
         elasticsearch.start(node);
