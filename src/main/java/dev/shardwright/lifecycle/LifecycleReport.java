@@ -15,6 +15,7 @@ import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.StalledRule;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,31 +82,41 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
     /** The state of the condition Ready. */
     private record State(String ready, LifecycleReason reason, String message) {}
 
-    private State state(LifecyclePlan plan, Optional<String> waits) {
+    private static List<State> problems(LifecyclePlan plan) {
+        List<State> problems = new ArrayList<>();
         List<KeptIndex> closed = kept(plan, LifecycleReason.Closed);
         if (!closed.isEmpty()) {
             KeptIndex first = closed.getFirst();
-            return new State(
+            problems.add(new State(
                     "False",
                     LifecycleReason.SearchesFail,
                     "these indices of data streams or aliases are closed: " + names(closed) + ". " + first.index()
-                            + ": " + first.message());
+                            + ": " + first.message()));
         }
         List<KeptIndex> managed = kept(plan, LifecycleReason.LifecyclePolicy);
         if (!managed.isEmpty()) {
-            return new State(
+            problems.add(new State(
                     "False",
                     LifecycleReason.PolicyConflict,
                     "these indices have a lifecycle policy of Elasticsearch or OpenSearch, and are not changed: "
-                            + names(managed) + ". Remove the policy, or exclude them in spec.indices");
+                            + names(managed) + ". Remove the policy, or exclude them in spec.indices"));
         }
         List<KeptIndex> unsaved = kept(plan, LifecycleReason.NotInSnapshot);
         if (!unsaved.isEmpty()) {
             KeptIndex first = unsaved.getFirst();
-            return new State(
+            problems.add(new State(
                     "False",
                     LifecycleReason.DeletionBlocked,
-                    "these indices are not deleted: " + names(unsaved) + ". " + first.index() + ": " + first.message());
+                    "these indices are not deleted: " + names(unsaved) + ". " + first.index() + ": " + first.message()));
+        }
+        return problems;
+    }
+
+    private State state(LifecyclePlan plan, Optional<String> waits) {
+        List<State> problems = problems(plan);
+        if (!problems.isEmpty()) {
+            String message = StalledRule.together(problems.stream().map(State::message));
+            return new State("False", problems.getFirst().reason(), message);
         }
         String next = plan.steps().stream()
                 .findFirst()

@@ -46,8 +46,12 @@ record UserReport(Optional<UserFinding> notReady, Optional<UserFinding> work, Li
     /** The finding for the conditions Reconciling and Stalled. */
     Optional<UserFinding> open() {
         List<UserFinding> all = Stream.concat(notReady.stream(), work.stream()).toList();
-        return all.stream().filter(UserFinding::stalled).findFirst().or(() -> all.stream()
-                .findFirst());
+        List<UserFinding> stalled = all.stream().filter(UserFinding::stalled).toList();
+        if (stalled.isEmpty()) {
+            return all.stream().findFirst();
+        }
+        String message = StalledRule.together(stalled.stream().map(UserFinding::message));
+        return Optional.of(UserFinding.stalled(stalled.getFirst().reason(), message));
     }
 
     /** @param account empty if the user has no access */

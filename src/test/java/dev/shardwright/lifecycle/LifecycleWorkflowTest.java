@@ -180,6 +180,15 @@ class LifecycleWorkflowTest {
     }
 
     @Test
+    void policyConflictDoesNotHideABlockedDeletion() {
+        world.add("app-2024.02.01", 5).settings.put("index.lifecycle.name", "logs");
+        world.add("app-2024.02.03", 5);
+        world.runFor(HOUR);
+
+        assertThat(world.ready()).startsWith("False PolicyConflict").contains("not deleted: app-2024.02.03");
+    }
+
+    @Test
     void neverChangesAWriteIndex() {
         world.add("app-2024.02.01", 5).aliases.put("app", true);
         world.add(".ds-app-web-2024.02.01-000001", 5).rollover = Optional.of(world.instant());

@@ -136,9 +136,13 @@ public record KibanaConditions(
     }
 
     private Optional<KibanaFinding> problem() {
-        return Stream.concat(findings.stream(), rollout.problem().stream())
+        List<KibanaFinding> all = Stream.concat(findings.stream(), rollout.problem().stream())
                 .filter(f -> f.reason().isActionNeeded())
-                .findFirst();
+                .toList();
+        return all.stream()
+                .findFirst()
+                .map(first -> new KibanaFinding(
+                        first.reason(), StalledRule.together(all.stream().map(KibanaFinding::message))));
     }
 
     private Condition of(ConditionType type, String status, Reason reason, String message) {

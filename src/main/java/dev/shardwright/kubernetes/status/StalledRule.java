@@ -100,6 +100,13 @@ public final class StalledRule {
         return List.copyOf(all);
     }
 
+    /** One message for several problems, the most important first. A condition has only one reason. */
+    public static String together(Stream<String> messages) {
+        return messages.distinct()
+                .reduce((text, more) -> text + (text.endsWith(".") ? "" : ".") + " Also: " + more)
+                .orElseThrow();
+    }
+
     /** When a wait in these conditions can become Stalled. A resource that is not checked often must be checked then. */
     public static Optional<Instant> deadline(List<Condition> conditions) {
         return Conditions.find(conditions, RECONCILING)

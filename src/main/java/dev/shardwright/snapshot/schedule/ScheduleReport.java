@@ -14,6 +14,7 @@ import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -112,45 +113,50 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
 
     /** Ready: the spec is valid and the repository is ready. */
     private State ready(Optional<Instant> nextRun, List<String> notes, List<Failure> failures) {
-        Optional<Failure> refused = failures.stream().filter(Failure::isRefused).findFirst();
-        if (refused.isPresent()) {
-            return new State(
-                    "False",
-                    SnapshotReason.Rejected,
-                    "the API server refused: " + refused.get().message());
-        }
-        State state = ready(nextRun);
+        List<State> problems = problems(failures);
+        State state = problems.isEmpty()
+                ? scheduled(nextRun)
+                : new State(
+                        "False",
+                        problems.getFirst().reason(),
+                        StalledRule.together(problems.stream().map(State::message)));
         String message = Stream.of(
                         Stream.of(state.message()),
                         notes.stream(),
-                        failures.stream().map(Failure::message))
+                        failures.stream().filter(failure -> !failure.isRefused()).map(Failure::message))
                 .flatMap(texts -> texts)
                 .reduce((text, more) -> text + "; " + more)
                 .orElseThrow();
         return new State(state.status(), state.reason(), message);
     }
 
-    private State ready(Optional<Instant> nextRun) {
+    private List<State> problems(List<Failure> failures) {
+        List<State> problems = new ArrayList<>();
+        failures.stream()
+                .filter(Failure::isRefused)
+                .forEach(refused -> problems.add(
+                        new State("False", SnapshotReason.Rejected, "the API server refused: " + refused.message())));
         if (!spec.problems().isEmpty()) {
-            return new State("False", SnapshotReason.InvalidSchedule, String.join("; ", spec.problems()));
+            problems.add(new State("False", SnapshotReason.InvalidSchedule, String.join("; ", spec.problems())));
         }
         Optional<Instant> ahead = runs.last().filter(last -> last.isAfter(now.plus(SKEW)));
         if (ahead.isPresent()) {
-            return new State(
+            problems.add(new State(
                     "False",
                     SnapshotReason.ClockWentBack,
                     "the last run was for " + ahead.get() + ", but the current time is " + now
                             + ": no run starts until the clock reaches the time of the last run. If the clock was"
-                            + " wrong, delete this resource and create it again; its snapshots are kept");
+                            + " wrong, delete this resource and create it again; its snapshots are kept"));
         }
         RepositoryState repository = view.repositoryState();
         if (!repository.isReady()) {
-            return new State("False", repository.reason(), repository.message());
+            problems.add(new State("False", repository.reason(), repository.message()));
         }
-        Optional<State> notDurable = notDurable(view.repository());
-        if (notDurable.isPresent()) {
-            return notDurable.get();
-        }
+        notDurable(view.repository()).ifPresent(problems::add);
+        return problems;
+    }
+
+    private State scheduled(Optional<Instant> nextRun) {
         return view.schedule().getSpec().suspend()
                 ? new State(
                         "True",

@@ -250,4 +250,13 @@ class ScheduleStatusTest {
         assertThat(status.lastFailedDrill().message()).contains("RestoreFailed");
         assertThat(status.lastSkippedDrill().message()).isEqualTo("skipped: says DiskTooSmall");
     }
+
+    @Test
+    void invalidScheduleDoesNotHideTheProblemOfItsRepository() {
+        Scene scene = new Scene("schedule: never\ntemplate: {spec: {repositoryRef: {name: backups}}}\n");
+        scene.repository("clusterRef: {name: es}\nfs: {location: /b}", "False").settled(NOW);
+
+        assertThat(scene.condition("Stalled").getReason()).isEqualTo("InvalidSchedule");
+        assertThat(scene.condition("Stalled").getMessage()).contains("spec.schedule", "AccessDenied");
+    }
 }
