@@ -1525,6 +1525,10 @@ spec:
                         description: Name of the rule that blocks the next step. Absent
                           if no rule does.
                         type: string
+                      drained:
+                        description: "True if a new volume was requested for the node,\
+                          \ and other nodes have all of its data. Absent otherwise."
+                        type: boolean
                       intent:
                         description: "What the operator does with the node: Keep,\
                           \ Create, Restart or Remove."

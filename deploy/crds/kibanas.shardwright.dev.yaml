@@ -532,6 +532,10 @@ spec:
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer
+                progress:
+                  description: "While Kibana waits for the upgrade of its cluster\
+                    \ or for a Snapshot: a value that changes with their progress."
+                  type: string
                 readyReplicas:
                   description: Number of pods that answer requests.
                   type: integer

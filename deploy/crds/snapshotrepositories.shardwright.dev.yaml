@@ -790,6 +790,9 @@ spec:
                 verifiedAt:
                   description: When all nodes last verified the repository (RFC 3339).
                   type: string
+                verifiedMessage:
+                  description: What that check has found.
+                  type: string
                 verifiedNodes:
                   description: How many nodes verified it.
                   type: integer
