@@ -174,6 +174,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         return false;
     }
 
+    private boolean lacksProof(Step deletion) {
+        return demandsProof()
+                && proof.filter(found -> found.isFor(deletion) && found.hasPassed()).isEmpty();
+    }
+
     private boolean demandsProof() {
         RequiredSnapshot required = run.resource().getSpec().requireSnapshot();
         return required != null && required.proof();
@@ -305,15 +310,14 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             failed(step, LifecycleReason.AwaitsSnapshot, blocker.get(), LATEST);
             return;
         }
-        if (demandsProof()
-                && proof.filter(found -> found.isFor(step) && found.hasPassed()).isEmpty()) {
+        if (lacksProof(step)) {
             references.api().create(ProofRule.create(run.resource(), step));
             return;
         }
         rollovers.doubt(index.name());
         LifecyclePlan again = plan(parsed);
         boolean isStillDue = again.steps().stream()
-                .anyMatch(other -> other.key().equals(step.key()) && !other.at().isAfter(run.now()));
+                .anyMatch(other -> other.key().equals(step.key()) && !other.at().isAfter(run.now()) && !lacksProof(other));
         if (!isStillDue) {
             return;
         }

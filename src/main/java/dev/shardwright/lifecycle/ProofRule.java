@@ -69,9 +69,14 @@ record ProofRule(Restore restore) {
         return Optional.ofNullable(restore.getSpec().snapshotRef()).map(SnapshotRef::name);
     }
 
-    /** Whether it restores exactly the index of this deletion, from its snapshot. */
+    /** Whether it restores exactly the index of this deletion, from its snapshot, and no failed read has outdated it. */
     boolean isFor(Step step) {
-        return step.requiredSnapshot().isPresent() && restore.getSpec().equals(spec(restore, step));
+        return step.requiredSnapshot().isPresent() && restore.getSpec().equals(spec(restore, step))
+                && step.requiredSnapshot().get().failedRead().filter(this::hasPassedBefore).isEmpty();
+    }
+
+    private boolean hasPassedBefore(Instant time) {
+        return hasPassed() && Timestamps.parse(restore.getStatus().startedAt()).filter(time::isBefore).isEmpty();
     }
 
     /** Whether the index was restored, and had the expected number of documents. */

@@ -5,7 +5,9 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.trust.FailedReadRule;
 import dev.shardwright.trust.TrustRule;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The snapshot that must have an index before it is deleted. */
@@ -15,8 +17,9 @@ sealed interface SnapshotLookup {
      *
      * @param repository the name of its repository in Elasticsearch
      * @param counts the number of documents of each index in it
+     * @param failedRead when a read of the repository failed, if that was not repeated yet
      */
-    record Found(Snapshot snapshot, String repository, Counts counts) implements SnapshotLookup {
+    record Found(Snapshot snapshot, String repository, Counts counts, Optional<Instant> failedRead) implements SnapshotLookup {
         String name() {
             return snapshot.getMetadata().getName();
         }
@@ -54,8 +57,13 @@ sealed interface SnapshotLookup {
         if (!trust.isGood()) {
             return new Missing(trust.why());
         }
+        // A proof repeats the read, and then the deletion relies on that.
+        Optional<String> hold = repository.flatMap(FailedReadRule::hold);
+        if (hold.isPresent() && !lifecycle.getSpec().requireSnapshot().proof()) {
+            return new Missing(hold.get());
+        }
         return counts.<SnapshotLookup>map(
-                        known -> new Found(newest.get(), Registration.name(repository.orElseThrow()), known))
+                        known -> new Found(newest.get(), Registration.name(repository.orElseThrow()), known, repository.flatMap(FailedReadRule::time)))
                 .orElseGet(() -> new Missing("the document counts of Snapshot " + name
                         + " are missing or cannot be read: wait for the next snapshot"));
     }

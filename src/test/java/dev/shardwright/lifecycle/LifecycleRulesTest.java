@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.lifecycle.IndexAge;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
@@ -143,7 +145,38 @@ class LifecycleRulesTest {
 
     private static SnapshotLookup.Found requiredSnapshot(IndexCount count) {
         Snapshot snapshot = Serialization.unmarshal("metadata: {name: s1, uid: u}", Snapshot.class);
-        return new SnapshotLookup.Found(snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)));
+        return new SnapshotLookup.Found(snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)), Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 06:00, false", "true, 04:00, false", "true, 06:00, true"})
+    void afterAFailedReadOnlyANewProofAllowsADeletion(boolean demandsProof, String start, boolean isAllowed) {
+        IndexLifecycle lifecycle = Serialization.unmarshal("""
+                metadata: {name: old, namespace: n, uid: u}
+                spec: {clusterRef: {name: es}, requireSnapshot: {scheduleName: nightly, proof: %s}}
+                """.formatted(demandsProof), IndexLifecycle.class);
+        SnapshotRepository repository = Serialization.unmarshal("""
+                metadata: {name: r}
+                spec: {clusterRef: {name: es}}
+                status:
+                  conditions: [{type: Ready, status: "True", reason: Verified}]
+                  failedRead: {foundAt: "2026-01-01T05:00:00Z", indices: [a]}
+                """, SnapshotRepository.class);
+        SnapshotLookup.Found taken = requiredSnapshot(EXACT);
+        String succeeded = "conditions: [{type: Succeeded, status: 'True', reason: Verified}]";
+        taken.snapshot().setStatus(Serialization.unmarshal(succeeded, SnapshotStatus.class));
+
+        SnapshotLookup lookup = SnapshotLookup.of(
+                lifecycle, Optional.of(taken.snapshot()), Optional.of(repository), Optional.of(taken.counts()));
+        assertThat(lookup instanceof SnapshotLookup.Found).isEqualTo(demandsProof);
+        if (lookup instanceof SnapshotLookup.Found found) {
+            Step deletion = new Step(Step.Action.Delete, index("a"), LATER, Optional.of(found));
+            Restore proof = ProofRule.create(lifecycle, deletion);
+            assertThat(new ProofRule(proof).isFor(deletion)).as("while it runs").isTrue();
+            proof.setStatus(Serialization.unmarshal(
+                    "{%s, startedAt: '2026-01-01T%s:00Z', finishedAt: x}".formatted(succeeded, start), RestoreStatus.class));
+            assertThat(new ProofRule(proof).isFor(deletion)).isEqualTo(isAllowed);
+        }
     }
 
     @Test

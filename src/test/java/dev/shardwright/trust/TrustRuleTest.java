@@ -134,19 +134,6 @@ class TrustRuleTest {
                 .isEqualTo(applies);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "Blob object [x] not found, true",
-        "an error that nobody knows, true",
-        "Access Denied (Status Code: 403), true",
-        "Unable to execute HTTP request: Connection refused, false",
-        "No space left on device, false",
-        "Slow Down (Status Code: 503), false"
-    })
-    void onlyKnownOtherCausesSpareTheSnapshot(String error, boolean counts) {
-        assertThat(ReadErrors.countsAgainstSnapshot(error)).isEqualTo(counts);
-    }
-
     @Test
     void kibanaIsNotUpgradedOnASnapshotInDoubt() {
         Snapshot taken = Serialization.unmarshal(

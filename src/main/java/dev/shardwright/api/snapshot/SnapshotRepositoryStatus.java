@@ -57,6 +57,10 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("The evidence that the storage has lost data. Absent if there is none.")
         Doubt doubt,
 
+        @JsonPropertyDescription("A read whose error does not show whether files are damaged. Deletions wait until"
+                + " its indices were restored, and then it is removed.")
+        Doubt failedRead,
+
         @JsonPropertyDescription("The resource after whose failure the repository is checked again.")
         String checkRequestedBy,
 

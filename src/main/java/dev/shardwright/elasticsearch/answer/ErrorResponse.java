@@ -75,6 +75,7 @@ public record ErrorResponse(int status, String type, String reason, List<String>
     private static boolean isOfSnapshots(String type) {
         return type.startsWith("repository_")
                 || type.startsWith("snapshot_")
+                || type.equals("corrupt_state_exception")
                 || type.equals("concurrent_snapshot_execution_exception");
     }
 

@@ -13,7 +13,7 @@ public final class JavaError {
 
     private static final Pattern HEADER = Pattern.compile("(?:Exception in thread \"[^\"]*\" )?"
             + "(?<relation>Caused by: |Likely root cause: |Suppressed: )?"
-            + "(?:[a-z][\\w]*\\.)*+(?<type>[A-Z][\\w$]*(?:Exception|Error))(?:: ?(?<message>.*)|\\[(?<short>.*)];?)?");
+            + "(?:[a-z][\\w]*\\.)*+(?<type>[A-Z][\\w$]*(?:Exception|Error|ExceptionWrapper))(?:: ?(?<message>.*)|\\[(?<short>.*)];?)?");
 
     private static final Pattern FRAME = Pattern.compile(
             "at (\\S+\\(.*|.*:\\d+:\\d+\\)?|.* \\(<anonymous>\\))|\\.\\.\\. (\\d+ more|suppressed).*|<<<truncated>>>");

@@ -1,7 +1,13 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
+import dev.shardwright.elasticsearch.answer.JavaError;
+import dev.shardwright.elasticsearch.answer.OriginRule;
+import dev.shardwright.elasticsearch.answer.PlainText;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The shards of an index according to the master.
@@ -32,6 +38,27 @@ public record IndexShards(String index, List<Copy> copies) {
      *     can be empty
      * @param failures   the number of successive failures; by default, the server stops after 5
      * @param allocation the result of the last allocation: {@code no_attempt}, {@code deciders_no} and so on
+     * @param origin     that of the error, if the restore of this copy has failed
      */
-    public record Unassigned(String reason, String details, int failures, String allocation) {}
+    public record Unassigned(String reason, String details, int failures, String allocation, ErrorOrigin origin) {
+        private static final Pattern NODE = Pattern.compile("Recovery failed on \\{([^{}]++)}\\{([^{}]++)}");
+
+        /** Takes the whole details of the server. */
+        public Unassigned(String reason, String details, int failures, String allocation) {
+            this(reason, PlainText.of(withoutFrames(details)), failures, allocation, OriginRule.ofRestore(details));
+        }
+
+        /** The details of a failed shard are a stack trace, in which the cause is far from both ends. */
+        private static String withoutFrames(String details) {
+            String[] parts = details.split(", failure ", 2);
+            if (parts.length < 2) {
+                return details;
+            }
+            Matcher node = NODE.matcher(parts[1]);
+            String step = node.find() ? parts[0].replace(node.group(2), node.group(1)) : parts[0];
+            // Frames and suppressed exceptions are indented, and a further cause can follow them.
+            List<String> lines = parts[1].lines().map(line -> line.startsWith("\t") ? "" : line).toList();
+            return JavaError.in(lines).map(cause -> cause + " (" + step + ")").orElse(details);
+        }
+    }
 }

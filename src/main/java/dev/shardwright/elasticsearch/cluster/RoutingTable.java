@@ -3,8 +3,6 @@ package dev.shardwright.elasticsearch.cluster;
 import static dev.shardwright.elasticsearch.answer.MalformedAnswerException.requireOfIndex;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.elasticsearch.answer.JavaError;
-import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.cluster.ShardCopy.State;
 import java.util.ArrayList;
@@ -46,7 +44,7 @@ public record RoutingTable(Map<String, Index> indices) {
                     copy.state,
                     copy.unassignedInfo.map(info -> new Unassigned(
                             info.reason,
-                            withoutFrames(info.details),
+                            info.details.map(json -> json.asText("")).orElse(""),
                             info.failedAttempts.orElse(0),
                             info.allocationStatus)),
                     copy.recoverySource.flatMap(
@@ -76,13 +74,5 @@ public record RoutingTable(Map<String, Index> indices) {
             }
         });
         return copies;
-    }
-
-    /** The details of a failed shard are a stack trace, in which the cause is far from both ends. */
-    private static String withoutFrames(Optional<JsonNode> details) {
-        String[] parts = details.map(json -> json.asText("")).orElse("").split(", failure ", 2);
-        Optional<String> error =
-                parts.length == 2 ? JavaError.in(parts[1].lines().toList()) : Optional.empty();
-        return error.map(cause -> PlainText.of(cause + " (" + parts[0] + ")")).orElseGet(() -> PlainText.of(details));
     }
 }

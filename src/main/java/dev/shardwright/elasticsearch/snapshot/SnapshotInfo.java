@@ -1,5 +1,8 @@
 package dev.shardwright.elasticsearch.snapshot;
 
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
+import dev.shardwright.elasticsearch.answer.OriginRule;
+import dev.shardwright.elasticsearch.answer.PlainText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,5 +101,10 @@ public record SnapshotInfo(
      * @param node   ID of the node that failed; empty if the shard was not assigned
      * @param reason the message of the server, in one line of at most 1,000 characters
      */
-    public record FailedShard(String index, int shard, Optional<String> node, String reason) {}
+    public record FailedShard(String index, int shard, Optional<String> node, String reason, ErrorOrigin origin) {
+        /** Takes the whole message of the server. */
+        public FailedShard(String index, int shard, Optional<String> node, String reason) {
+            this(index, shard, node, PlainText.of(reason), OriginRule.ofSnapshot(reason));
+        }
+    }
 }

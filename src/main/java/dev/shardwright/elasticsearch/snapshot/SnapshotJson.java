@@ -198,7 +198,7 @@ final class SnapshotJson {
                                     failure.index,
                                     failure.shardId,
                                     failure.nodeId.map(JsonNode::textValue),
-                                    PlainText.of(failure.reason)))
+                                    failure.reason.map(json -> json.asText("")).orElse("")))
                             .toList(),
                     metadata.map(SnapshotJson::texts).orElse(Map.of()),
                     features.stream().collect(Collectors.toMap(Feature::featureName, Feature::indices, (a, b) -> a)));

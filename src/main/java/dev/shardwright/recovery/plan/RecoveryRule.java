@@ -7,6 +7,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.State;
 import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -19,9 +20,11 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
 import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +41,7 @@ import java.util.stream.Collectors;
  */
 public record RecoveryRule(
         ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories, List<Restore> restores) {
-    /** A restore also fails if a node stops or the storage is away. */
+    /** A restore also fails if a node stops or the storage is away, throttles, or refuses the credentials. */
     private static final int ATTEMPTS = 3;
 
     private static final String SUCCEEDED = "Succeeded";
@@ -228,7 +231,7 @@ public record RecoveryRule(
         boolean isReplaced = !choice.snapshot().equals(failed.getSpec().snapshot());
         // Elasticsearch can create one of its logs just after the check. The next check leaves it out.
         boolean hasPassedCheck = failed.getStatus().startedAt() != null;
-        return repository.getStatus().doubt() == null
+        return !hasFoundDamage(failed, repository)
                 && Conditions.find(failed, SUCCEEDED)
                         .filter(result -> SnapshotReason.RestoreFailed.isOf(result)
                                 || (hasPassedCheck
@@ -238,9 +241,17 @@ public record RecoveryRule(
                         .isPresent();
     }
 
+    /** A doubt from before the attempt, for example about a newer snapshot, is not why it has failed. */
+    private static boolean hasFoundDamage(Restore failed, SnapshotRepository repository) {
+        Instant start = Timestamps.parse(failed.getStatus().startedAt()).orElse(Instant.MIN);
+        return Doubt.in(repository)
+                .filter(doubt -> !Timestamps.parse(doubt.foundAt()).orElse(Instant.MAX).isBefore(start))
+                .isPresent();
+    }
+
     private static String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
         return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
-                + " was not restored: " + ShortText.of(withoutAdvice(result(failed)), 450)
+                + " was not restored: " + ShortText.of(withoutAdvice(result(failed)), 650)
                 + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
                 + name(failed)
                 + (choice.alternatives().isEmpty()

@@ -5,25 +5,29 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.JavaError;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Diagnosis;
 import dev.shardwright.snapshot.repository.Evidence;
 import dev.shardwright.trust.DoubtRule;
-import dev.shardwright.trust.ReadErrors;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WorkflowRun;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds the cause of a failed snapshot, and passes it on to the repository. */
 record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferences references, TargetCluster cluster) {
+    private static final int LONGEST_ERROR = 500;
 
     /** Elasticsearch forgets a snapshot whose result it cannot write, and only logs the cause. */
     FailedException unfinished(String repository) {
@@ -46,7 +50,7 @@ record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferen
     /** A snapshot reads what earlier ones have written about each shard, so it can find that files are missing. */
     void ended(SnapshotInfo info) {
         List<SnapshotInfo.FailedShard> damaged = info.failures().stream()
-                .filter(shard -> ReadErrors.namesDamage(shard.reason()))
+                .filter(shard -> shard.origin() == ErrorOrigin.REPOSITORY)
                 .toList();
         evidence().ifPresent(evidence -> {
             if (damaged.isEmpty()) {
@@ -60,6 +64,32 @@ record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferen
                         ErrorText.steady(damaged.getFirst().reason())));
             }
         });
+    }
+
+    /** The origin of a failure of a shard, its place and the way out; empty if no origin is known. */
+    Optional<String> cause(SnapshotInfo info) {
+        Optional<SnapshotInfo.FailedShard> first = info.failures().stream()
+                .filter(shard -> shard.origin() != ErrorOrigin.UNKNOWN)
+                .min(Comparator.comparing(SnapshotInfo.FailedShard::origin));
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        SnapshotInfo.FailedShard shard = first.get();
+        String node = shard.node().isPresent() ? " on node " + nodeName(shard.node().get()) : "";
+        String error = JavaError.in(List.of(shard.reason())).orElse(shard.reason());
+        return Optional.of(shard.origin()
+                .explain("shard " + shard.shard() + " of " + shard.index() + node + ": "
+                        + ShortText.of(ErrorText.steady(error), LONGEST_ERROR)));
+    }
+
+    /** The result does not wait for a name: the node can have left. */
+    private String nodeName(String id) {
+        return cluster.ask(api -> Reply.answer(api.featuresOfNodes().asOptional())).stream()
+                .flatMap(features -> features.dataNodes().stream())
+                .filter(node -> id.equals(node.attributes().get("_id")))
+                .map(node -> node.attributes().getOrDefault("_name", id))
+                .findFirst()
+                .orElse(id);
     }
 
     /** The Snapshot waits and tries again, so only the first refusal starts a check. */

@@ -134,16 +134,16 @@ final class SnapshotReport {
     }
 
     /** The snapshot has ended, and its documents were counted. If shards are missing, it has not succeeded. */
-    SnapshotStatus ended(SnapshotInfo info, Counts counts) {
-        return info.state() == SnapshotInfo.State.SUCCESS ? succeeded(info, counts) : partial(info, counts);
+    SnapshotStatus counted(SnapshotInfo info, Counts counts, Optional<String> cause) {
+        return info.state() == SnapshotInfo.State.SUCCESS ? succeeded(info, counts) : partial(info, counts, cause);
     }
 
-    private SnapshotStatus partial(SnapshotInfo info, Counts counts) {
-        String cause = info.failures().stream()
+    private SnapshotStatus partial(SnapshotInfo info, Counts counts, Optional<String> cause) {
+        String error = info.failures().stream()
                 .findFirst()
                 .map(shard -> ShortText.of(ErrorText.steady(shard.reason()), 2 * LONGEST_REASON) + ": ")
                 .orElse("");
-        String message = cause + info.shards().failed() + " of " + info.shards().total()
+        String message = cause.map(text -> text + ". ").orElse(error) + info.shards().failed() + " of " + info.shards().total()
                 + " shards are not in the snapshot, see status.failures. The other indices can be restored. To"
                 + " restore these indices without the missing shards, set spec.partial: true in the Restore";
         return with(ended(info, counts, endOf(info)), "False", SnapshotReason.Partial, message, null);

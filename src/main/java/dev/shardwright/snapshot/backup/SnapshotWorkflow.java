@@ -178,7 +178,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                 ConfigMap file = CountsFile.of(counts(run.resource()), counts);
                 // The snapshot of a copy is usable without counts, so another ConfigMap of this name does not stop it.
                 requireOwn(objects.write(run.resource(), file) || isCopy, file);
-                run.write(report().ended(info, counts));
+                Optional<String> cause = new FailedSnapshot(run, references, cluster).cause(info);
+                run.write(report().counted(info, counts, cause));
             }
             case FAILED ->
                 run.write(

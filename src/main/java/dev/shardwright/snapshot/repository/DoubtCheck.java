@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.trust.FailedReadRule;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Instant;
 import java.util.Optional;
@@ -52,6 +53,11 @@ record DoubtCheck(
                 .uuid(storage.uuid().orElse(doubt.uuid()))
                 .allIndices(doubt.allIndices() && !isRefuted(doubt, read))
                 .build()));
+    }
+
+    /** A failed read also belongs to the storage, so it ends if the repository gets another one. */
+    Optional<Doubt> failedReadAfterCheck(Optional<String> read) {
+        return FailedReadRule.in(run.resource()).filter(failed -> storage.isSubjectOf(failed, read.isEmpty()));
     }
 
     /** Only a check has missed a file, and that file is back, for example with its volume. */

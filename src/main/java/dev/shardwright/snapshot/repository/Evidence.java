@@ -8,6 +8,7 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.trust.DoubtRule;
+import dev.shardwright.trust.FailedReadRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,24 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
         }
     }
 
-    /** @param reading is called only if there is a doubt */
+    public void addFailedRead(DoubtRule.Damage error) {
+        for (SnapshotRepository repository : affected()) {
+            Doubt failed = FailedReadRule.after(FailedReadRule.in(repository), error, storage(repository));
+            write(repository, status -> status.failedRead(failed).checkRequestedBy(error.by()));
+        }
+    }
+
+    /** @param reading is called only if there is a doubt or a failed read */
     public void add(Supplier<Optional<DoubtRule.Reading>> reading) {
         for (SnapshotRepository repository : affected()) {
-            Doubt.in(repository)
-                    .filter(Doubt::hasUnreadData)
-                    .flatMap(doubt -> reading.get().map(read -> DoubtRule.after(doubt, read)))
-                    .ifPresent(doubt -> write(repository, status -> status.doubt(doubt)));
+            Optional<Doubt> doubt = Doubt.in(repository).filter(Doubt::hasUnreadData);
+            Optional<Doubt> failed = FailedReadRule.in(repository);
+            if (doubt.isPresent() || failed.isPresent()) {
+                reading.get().ifPresent(read -> write(repository, status -> {
+                    doubt.ifPresent(open -> status.doubt(DoubtRule.after(open, read)));
+                    return status.failedRead(failed.flatMap(open -> FailedReadRule.after(open, read)).orElse(null));
+                }));
+            }
         }
     }
 
@@ -86,7 +98,9 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
 
     /** Whether a change of the status is new evidence, which the workflow of the repository must see. */
     static boolean hasChanged(SnapshotRepository after, SnapshotRepository before) {
-        return !Doubt.in(after).equals(Doubt.in(before)) || (isCheckRequested(after) && !isCheckRequested(before));
+        return !Doubt.in(after).equals(Doubt.in(before))
+                || !FailedReadRule.in(after).equals(FailedReadRule.in(before))
+                || (isCheckRequested(after) && !isCheckRequested(before));
     }
 
     static boolean isCheckRequested(SnapshotRepository repository) {

@@ -2,6 +2,9 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
+import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.OriginRule;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
@@ -9,7 +12,6 @@ import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotCatalogReader;
-import dev.shardwright.trust.ReadErrors;
 import dev.shardwright.workflow.FailedException;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +68,7 @@ record ReadCheck(
                 .filter(ListedSnapshot::canBeRequested)
                 .map(ListedSnapshot::name)
                 .min(Comparator.comparing(name -> !known.equals(Optional.of(name))));
-        Optional<Diagnosis> problem = first.flatMap(this::problem);
+        Optional<ErrorResponse> problem = first.flatMap(this::problem);
         if (problem.isEmpty()) {
             return;
         }
@@ -81,15 +83,18 @@ record ReadCheck(
         }
     }
 
-    private Optional<Diagnosis> problem(String snapshot) {
+    private Optional<ErrorResponse> problem(String snapshot) {
         return switch (cluster.ask(api -> api.snapshot(found.name(), snapshot))) {
             case Outcome.Accepted<Optional<SnapshotInfo>>(var info) ->
                 info.isPresent()
                         ? Optional.empty()
-                        : Optional.of(new Diagnosis(
-                                SnapshotReason.NotVerified,
-                                "snapshot_missing_exception: [" + ShortText.of(snapshot, 255) + "] is missing"));
-            case Outcome.Refused<Optional<SnapshotInfo>>(var why) -> Optional.of(Diagnosis.of(why));
+                        : Optional.of(new ErrorResponse(
+                                404,
+                                "snapshot_missing_exception",
+                                "[" + ShortText.of(snapshot, 255) + "] is missing",
+                                List.of(),
+                                List.of()));
+            case Outcome.Refused<Optional<SnapshotInfo>>(var why) -> Optional.of(why);
         };
     }
 
@@ -101,9 +106,9 @@ record ReadCheck(
             case Outcome.Refused<List<ListedSnapshot>>(var why) -> {
                 if (first instanceof Outcome.Refused<List<ListedSnapshot>>(var earlier)
                         && earlier.reason().equals(why.reason())) {
-                    report(known.orElse("_all"), Diagnosis.of(why));
+                    report(known.orElse("_all"), why);
                 }
-                throw unreadable(Diagnosis.of(why));
+                throw unreadable(why);
             }
         };
     }
@@ -112,13 +117,15 @@ record ReadCheck(
         return cluster.ask(api -> api.listSnapshots(found.name()));
     }
 
-    private void report(String snapshot, Diagnosis diagnosis) {
-        if (diagnosis.reason() == SnapshotReason.NotVerified && ReadErrors.namesDamage(diagnosis.message())) {
+    private void report(String snapshot, ErrorResponse why) {
+        Diagnosis diagnosis = Diagnosis.of(why);
+        if (diagnosis.reason() == SnapshotReason.NotVerified && OriginRule.ofRefusal(why) == ErrorOrigin.REPOSITORY) {
             damaged.accept(snapshot, diagnosis.message());
         }
     }
 
-    private FailedException unreadable(Diagnosis diagnosis) {
+    private FailedException unreadable(ErrorResponse why) {
+        Diagnosis diagnosis = Diagnosis.of(why);
         return new FailedException(
                 diagnosis.reason(),
                 "the snapshots cannot be read: " + diagnosis.message()

@@ -342,7 +342,10 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes), pods));
         run.write(report().verified(
-                        start, nodes.size(), registered.get(), own(registered.get()), read, notDurable, doubt));
+                        start, nodes.size(), registered.get(), own(registered.get()), read, notDurable, doubt)
+                .toBuilder()
+                .failedRead(doubts.failedReadAfterCheck(read).orElse(null))
+                .build());
     }
 
     /** If the storage does not last, that is the probable cause of snapshots that cannot be read. */

@@ -4,10 +4,13 @@ import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.OriginRule;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Names;
@@ -17,7 +20,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Evidence;
 import dev.shardwright.snapshot.repository.Registration;
 import dev.shardwright.trust.DoubtRule;
-import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,29 +41,51 @@ record RestoreEvidence(
         return new RestoreEvidence(at.run(), at.references(), at.cluster(), record);
     }
 
-    /** Elasticsearch reads the metadata of each index before it starts. */
+    /**
+     * Elasticsearch reads the metadata of each index before it starts. Most other refusals are about the request.
+     *
+     * @throws FailedException if that read has failed, and may pass the next time
+     */
     void refused(ErrorResponse why) {
-        if (ReadErrors.namesDamage(ErrorText.of(why)) && !isDeleted()) {
-            unreadable(Set.copyOf(record.targets().values()), ErrorText.of(why));
+        ErrorOrigin origin = OriginRule.ofRefusal(why);
+        Set<String> indices = Set.copyOf(record.targets().values());
+        if (origin == ErrorOrigin.REPOSITORY) {
+            if (!isDeleted()) {
+                unreadable(origin, indices, ErrorText.of(why));
+            }
+        } else if (why.type().equals("snapshot_exception")) {
+            unreadable(origin, indices, ErrorText.of(why));
+            throw new FailedException(
+                    SnapshotReason.RestoreFailed,
+                    origin.explain("nothing was restored: " + ErrorText.of(why)) + ". To try again, create a new Restore");
         }
     }
 
     /** @param indices their new names */
-    void unreadable(Set<String> indices, String cause) {
+    void unreadable(ErrorOrigin origin, Set<String> indices, String cause) {
+        Optional<Evidence> evidence = origin.mayBeOfFiles() ? evidence() : Optional.empty();
+        if (evidence.isEmpty()) {
+            return;
+        }
         RestoreStatus status = run.resource().getStatus();
         DoubtRule.Source source = new DoubtRule.Source(
                 record.place().snapshot(),
                 Timestamps.parse(status.snapshotTime()).orElse(run.now()),
                 Optional.ofNullable(status.snapshotSelection()));
+        DoubtRule.Damage error = new DoubtRule.Damage(
+                Names.withKind(run.resource()),
+                run.now(),
+                source,
+                namesInSnapshot(indices::contains),
+                ErrorText.steady(cause));
+        if (origin.needsAnotherRead()) {
+            evidence.get().addFailedRead(error);
+            return;
+        }
         // The cluster that writes does not know of a restore from a read-only repository.
-        evidence()
-                .filter(evidence -> !evidence.used().getSpec().readOnly() || !isDeleted())
-                .ifPresent(evidence -> evidence.add(new DoubtRule.Damage(
-                        Names.withKind(run.resource()),
-                        run.now(),
-                        source,
-                        namesInSnapshot(indices::contains),
-                        ErrorText.steady(cause))));
+        if (!evidence.get().used().getSpec().readOnly() || !isDeleted()) {
+            evidence.get().add(error);
+        }
     }
 
     /** Applications can have changed an index that has its own name, and another cluster can have newer documents. */
@@ -74,7 +99,7 @@ record RestoreEvidence(
         if (comparison.agrees()) {
             read();
         } else if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {
-            unreadable(differing, comparison.describe());
+            unreadable(ErrorOrigin.REPOSITORY, differing, comparison.describe());
         }
     }
 

@@ -6,16 +6,18 @@ import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.cluster.IndexShards;
 import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.trust.ReadErrors;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.workflow.FailedException;
 import dev.shardwright.workflow.WaitingException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries) {
     private static final Set<String> OF_THE_RESTORE =
             Set.of("NEW_INDEX_RESTORED", "EXISTING_INDEX_RESTORED", "ALLOCATION_FAILED");
+    private static final String NOT_RESTORED = "Elasticsearch could not restore ";
+    private static final int LONGEST_ERROR = 600;
     private static final String GIVEN_UP = "deciders_no";
     /** Elasticsearch begins the details with this text as long as there is no error. */
     private static final String ORIGIN = "restore_source";
@@ -116,29 +120,47 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The same, also while other shards are being restored. */
     Optional<String> firstFailure() {
-        return damage().or(() -> givenUp(why -> true))
-                .map(why -> "Elasticsearch could not restore " + ErrorText.steady(why));
+        return error().map(ShardError::explain).or(() -> primaries()
+                .filter(p -> isGivenUp(p.copy()))
+                .findFirst()
+                .map(p -> NOT_RESTORED + describe(p)));
     }
 
-    /** Such a shard whose error counts against the snapshot. One that no node has tried says nothing about it. */
-    Optional<String> damage() {
-        return givenUp(
-                why -> why.reason().equals("ALLOCATION_FAILED") && ReadErrors.countsAgainstSnapshot(why.details()));
+    /** The error of a node that has tried to restore a shard. */
+    record ShardError(ErrorOrigin origin, String text) {
+        String explain() {
+            return origin.explain(NOT_RESTORED + text);
+        }
     }
 
-    /** A shard whose node has stopped, or whose storage was not reachable. It makes the cluster red, perhaps for good. */
+    /** The most important error of such shards. One that no node has tried says nothing about the snapshot. */
+    Optional<ShardError> error() {
+        return errors(RestoreProgress::isGivenUp).min(Comparator.comparing(ShardError::origin));
+    }
+
+    private Stream<ShardError> errors(Predicate<IndexShards.Copy> which) {
+        return primaries().filter(p -> which.test(p.copy())).flatMap(p -> p.copy().unassigned().stream()
+                .filter(why -> why.reason().equals("ALLOCATION_FAILED"))
+                .map(why -> new ShardError(why.origin(), describe(p))));
+    }
+
+    /** A shard whose node has stopped, or whose error is not about the snapshot. It makes the cluster red, perhaps for good. */
     Optional<String> setback() {
+        return errors(copy -> !isActive(copy))
+                .filter(error -> !error.origin().mayBeOfFiles())
+                .findFirst()
+                .map(ShardError::explain)
+                .or(this::interruption);
+    }
+
+    private Optional<String> interruption() {
         return primaries()
                 .filter(p -> !isActive(p.copy()))
-                .flatMap(p -> p
-                        .copy()
-                        .unassigned()
-                        .filter(why -> !OF_THE_RESTORE.contains(why.reason())
-                                || !ReadErrors.countsAgainstSnapshot(why.details()))
+                .flatMap(p -> p.copy().unassigned().stream()
+                        .filter(why -> !OF_THE_RESTORE.contains(why.reason()))
                         .map(why -> ("shard " + p.copy().shard() + " of " + p.index() + ": " + why.reason() + " "
                                         + why.details())
-                                .strip())
-                        .stream())
+                                .strip()))
                 .findFirst();
     }
 
@@ -186,15 +208,6 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                 .filter(p -> withPrimary.test(p.copy()))
                 .map(Primary::index)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private Optional<String> givenUp(Predicate<Unassigned> which) {
-        return primaries()
-                .filter(p -> isGivenUp(p.copy())
-                        && p.copy().unassigned().filter(which).isPresent())
-                .findFirst()
-                .map(p -> "shard " + p.copy().shard() + " of " + p.index() + ": "
-                        + p.copy().unassigned().map(RestoreProgress::describe).orElse("it is not allocated to a node"));
     }
 
     /** An unassigned shard that does not only wait for others, with the reason. */
@@ -262,8 +275,12 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
                         .isPresent();
     }
 
-    private static String describe(Unassigned why) {
+    private static String describe(Primary primary) {
+        Unassigned why = primary.copy().unassigned().orElseThrow();
         boolean isExplained = !why.details().isEmpty() && !why.details().startsWith(ORIGIN);
-        return isExplained ? why.details() : "it cannot be allocated to any node (" + why.allocation() + ")";
+        return "shard " + primary.copy().shard() + " of " + primary.index() + ": "
+                + (isExplained
+                        ? ShortText.of(ErrorText.steady(why.details()), LONGEST_ERROR)
+                        : "it cannot be allocated to any node (" + why.allocation() + ")");
     }
 }

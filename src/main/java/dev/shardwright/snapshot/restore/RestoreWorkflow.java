@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.answer.ErrorOrigin;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.OwnObjects;
@@ -19,6 +20,7 @@ import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +38,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     private final TargetClusters clusters;
     private final OwnObjects objects;
     private Optional<Instant> nodeMissingSince = Optional.empty();
-    private boolean isDamageRecorded;
+    private final Set<ErrorOrigin> recordedErrors = EnumSet.noneOf(ErrorOrigin.class);
 
     RestoreWorkflow(
             WorkflowRun<Restore, RestoreStatus> run,
@@ -196,15 +198,15 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      */
     private RestoreProgress progress(RestoreRecord record) {
         RestoreProgress progress = RestoreProgress.of(at(record).cluster(), record);
-        Optional<String> damage = progress.damage();
-        if (damage.isPresent() && !isDamageRecorded) {
+        Optional<RestoreProgress.ShardError> error = progress.error();
+        if (error.isPresent() && !recordedErrors.contains(error.get().origin())) {
             // No test copy can read a system index, and so end the doubt about one that has only waited.
             Set<String> suspects = new TreeSet<>(progress.unfinished());
             record.coverage().system().stream()
                     .filter(progress.copying()::contains)
                     .forEach(suspects::remove);
-            evidence(record).unreadable(suspects, damage.get());
-            isDamageRecorded = true;
+            evidence(record).unreadable(error.get().origin(), suspects, error.get().text());
+            recordedErrors.add(error.get().origin());
         }
         nodeMissingSince =
                 progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();

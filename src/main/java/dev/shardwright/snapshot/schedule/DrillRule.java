@@ -42,8 +42,11 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
         boolean isOpen = cluster.isOpen()
                 || cleanup.isPresent()
                 || view.drills().stream().anyMatch(DrillRun::isInProgress);
+        Optional<Instant> retry = isOpen ? Optional.empty() : cron.flatMap(c -> DrillRetryRule.next(view, times, c, now));
         DrillRule next = cron.flatMap(c -> times.due(c, now))
-                .map(due -> decide(view, times, due.at(), isOpen))
+                .map(RecordedTimes.Due::at)
+                .or(() -> retry.filter(at -> !at.isAfter(now)))
+                .map(due -> decide(view, times, due, isOpen))
                 .orElse(new DrillRule(times, Optional.empty()));
         return new DrillRule(
                 next.times(),

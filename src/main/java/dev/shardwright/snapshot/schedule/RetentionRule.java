@@ -134,11 +134,11 @@ final class RetentionRule {
     /**
      * Whether a snapshot is kept because a Restore reads it, because it is in another repository than the current one,
      * because its data did not come back after a loss, because a recovery would need it, or because the newer ones are in
-     * doubt: an old snapshot can have the last whole copy of an index.
+     * doubt or could not be read: an old snapshot can have the last whole copy of an index.
      */
     private static boolean isKept(ScheduleView view, Run run) {
         return (run.isStored() && !run.repository().equals(view.repositoryName()))
-                || (run.outcome() != Run.Result.FAILED && view.doubt().isPresent())
+                || (run.outcome() != Run.Result.FAILED && (view.doubt().isPresent() || view.failedRead().isPresent()))
                 || view.isNotRestored(run)
                 || view.isNeededForRecovery(run)
                 || view.inUse().contains(run.name())

@@ -15,6 +15,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.kubernetes.status.Urgencies;
+import dev.shardwright.trust.FailedReadRule;
 import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -108,11 +109,12 @@ record ScheduleView(
 
     /**
      * The run that a recovery would take, if that was decided after the newest good one; otherwise the newest good one.
-     * Only that one can end a doubt.
+     * Only that one can end a doubt or a failed read.
      */
     Optional<Run> runForDrill() {
         return recoveryPoint()
                 .filter(point -> doubt().isEmpty()
+                        && failedRead().isEmpty()
                         && newestGood()
                                 .flatMap(Run::nameInRepository)
                                 .filter(name -> name.equals(point.newest()))
@@ -152,6 +154,11 @@ record ScheduleView(
                 .filter(TrustRule::isInDoubt)
                 .or(() -> newestGood().map(this::trust).filter(TrustRule::isInDoubt))
                 .map(TrustRule::why);
+    }
+
+    /** Why deletions wait until a read is repeated; empty if they do not. */
+    Optional<String> failedRead() {
+        return repository().flatMap(FailedReadRule::hold);
     }
 
     /** The name of the SnapshotRepository for the runs. */

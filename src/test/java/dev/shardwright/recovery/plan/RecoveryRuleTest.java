@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -91,6 +92,21 @@ class RecoveryRuleTest {
                         .getSpec()
                         .indices())
                 .containsExactly("*", ".*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"04:00, true", "05:00, false"})
+    void attemptIsRepeatedUnlessItHasFoundDamage(String doubtSince, boolean isRepeated) {
+        SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
+        end(next(repository), "False", "RestoreFailed");
+        Restore failed = restores.getFirst();
+        failed.setStatus(failed.getStatus().toBuilder().startedAt("2026-01-01T05:00:00Z").build());
+        Doubt error = Serialization.unmarshal("foundAt: '2026-01-01T" + doubtSince + ":00Z'", Doubt.class);
+
+        repository.setStatus(repository.getStatus().toBuilder().failedRead(error).build());
+        assertThat(next(repository).create()).isPresent();
+        repository.setStatus(repository.getStatus().toBuilder().doubt(error).build());
+        assertThat(next(repository).create().isPresent()).isEqualTo(isRepeated);
     }
 
     @Test

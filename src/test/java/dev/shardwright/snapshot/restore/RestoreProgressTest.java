@@ -112,6 +112,6 @@ class RestoreProgressTest {
                 Optional.empty());
         RestoreProgress progress = new RestoreProgress(List.of(new IndexShards("a", List.of(copy))), List.of());
         assertThat(progress.setback().isPresent()).isEqualTo(isSetback);
-        assertThat(progress.damage()).isEmpty();
+        assertThat(progress.error()).isEmpty();
     }
 }

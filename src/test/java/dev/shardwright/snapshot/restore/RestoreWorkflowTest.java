@@ -572,7 +572,7 @@ class RestoreWorkflowTest {
                 copying(FakeIndex.Shard.ALLOCATION_FAILED),
                 "False",
                 "RestoreFailed",
-                "Elasticsearch could not restore shard 0 of a: a file is corrupt");
+                "a file of the repository is missing, damaged or archived: Elasticsearch could not restore shard 0 of a");
     }
 
     @Test
