@@ -605,6 +605,60 @@ spec:
                       description: UUID of the cluster that has taken the newest one.
                       type: string
                   type: object
+                failedRead:
+                  description: "A read whose error does not show whether files are\
+                    \ damaged. Deletions wait until its indices were restored, and\
+                    \ then it is removed."
+                  properties:
+                    allIndices:
+                      description: "true until all indices of a snapshot were restored:\
+                        \ what has damaged one can have damaged others."
+                      type: boolean
+                    cause:
+                      description: The error.
+                      type: string
+                    foundAt:
+                      description: When data last could not be read (RFC 3339).
+                      type: string
+                    foundBy:
+                      description: Kind and name of the resource that found this.
+                      type: string
+                    indices:
+                      description: "The first 500 indices that could not be read,\
+                        \ and were not read since."
+                      items:
+                        type: string
+                      type: array
+                    location:
+                      description: Digest of the storage location.
+                      type: string
+                    readSnapshot:
+                      description: The newest snapshot from which such indices were
+                        restored. Older ones stay in doubt.
+                      type: string
+                    readSnapshotAt:
+                      description: When that snapshot began (RFC 3339).
+                      type: string
+                    selection:
+                      description: "Identifies spec.indices of the snapshots with\
+                        \ an error. Absent if it is not known, or differs."
+                      type: string
+                    snapshot:
+                      description: The snapshot that could not be read then.
+                      type: string
+                    takenAt:
+                      description: When the newest snapshot with an error began (RFC
+                        3339). Reading an older one proves nothing.
+                      type: string
+                    unreadableMark:
+                      description: "Which copy of a doubt in the cluster cannot be\
+                        \ read, and what to do. All snapshots are in doubt while it\
+                        \ exists."
+                      type: string
+                    uuid:
+                      description: "UUID in the storage location, if it is known."
+                      type: string
+                  type: object
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer

@@ -174,7 +174,7 @@ class LifecycleRulesTest {
             Restore proof = ProofRule.create(lifecycle, deletion);
             assertThat(new ProofRule(proof).isFor(deletion)).as("while it runs").isTrue();
             proof.setStatus(Serialization.unmarshal(
-                    "{%s, startedAt: '2026-01-01T%s:00Z', finishedAt: x}".formatted(succeeded, start), RestoreStatus.class));
+                    "%s\nstartedAt: '2026-01-01T%s:00Z'\nfinishedAt: x".formatted(succeeded, start), RestoreStatus.class));
             assertThat(new ProofRule(proof).isFor(deletion)).isEqualTo(isAllowed);
         }
     }

@@ -360,6 +360,13 @@ public enum SnapshotReason implements Reason {
                     "False",
                     "the snapshot is in doubt, so `_latest` does not choose it, and it overwrites no index",
                     "name the snapshot, and restore it under other names")),
+    ReadFailed(
+            Later,
+            Protected,
+            "False",
+            "a restore could not read a snapshot, and the error does not show whether files are damaged. Retention"
+                    + " deletes nothing until the data was read",
+            "see [damaged backups](damaged-backups.md#a-read-has-failed)"),
     RunMissed(AtOnce, Protected, "False", "the last run was skipped", "see `status.lastMissed`"),
     NoRunYet(
             Never,

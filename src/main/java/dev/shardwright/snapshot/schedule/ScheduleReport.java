@@ -100,6 +100,10 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
             StalledRule.Wait wait = new StalledRule.Wait(isProtected.reason(), isProtected.message(), Urgency.AtOnce);
             return StalledRule.with(view.schedule(), now, results, List.of(wait));
         }
+        if (isProtected.reason() == SnapshotReason.ReadFailed && ready.status().equals("True")) {
+            StalledRule.Wait wait = new StalledRule.Wait(isProtected.reason(), isProtected.message(), Urgency.Later);
+            return StalledRule.with(view.schedule(), now, results, List.of(wait));
+        }
         if (ready.reason() == SnapshotReason.RepositoryNotReady && view.isRepositoryBusy()) {
             StalledRule.Wait wait = new StalledRule.Wait(ready.reason(), ready.message(), Urgency.Never);
             return StalledRule.with(view.schedule(), now, results, List.of(wait));
@@ -199,8 +203,9 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
                     (isMoved ? "no action needed: the next run takes a good snapshot. Until then, " : "")
                             + doubt.get()));
         }
+        Optional<State> failedRead = view.failedRead().map(why -> new State("False", SnapshotReason.ReadFailed, why));
         if (repository.isPresent() && notReady.isEmpty()) {
-            return Optional.empty();
+            return failedRead;
         }
         if (newest.filter(run -> view.trust(run).level() == TrustRule.Level.Unusable)
                 .isPresent()) {
@@ -209,7 +214,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         // While the nodes restart or are hibernated, the repository has another reason, and its storage is no better.
         return Conditions.find(view.schedule(), PROTECTED)
                 .filter(SnapshotReason.StorageNotDurable::isOf)
-                .map(before -> new State("False", SnapshotReason.StorageNotDurable, before.getMessage()));
+                .map(before -> new State("False", SnapshotReason.StorageNotDurable, before.getMessage()))
+                .or(() -> failedRead);
     }
 
     /** A result that decides about the condition Protected. */

@@ -65,6 +65,16 @@ class FailedReadTest {
     }
 
     @Test
+    void errorThatPersistsStallsTheSchedule() {
+        fail("05:00");
+        assertThat(plan("05:00").again()).contains(at("05:15"));
+        assertThat(scene.condition("Protected").getStatus()).isEqualTo("False");
+        fail("05:10");
+        plan("05:15");
+        assertThat(scene.condition("Stalled").getMessage()).contains("a new error", "Restore with rename of a");
+    }
+
+    @Test
     void doubtOfAnEarlierReleaseStaysWhateverItsCause() {
         evidence.add(new DoubtRule.Damage("Restore r", at("04:00"), SNAPSHOT, Set.of("a"), "503 Service Unavailable"));
         fail("05:00");
