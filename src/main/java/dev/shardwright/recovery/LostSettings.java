@@ -16,8 +16,12 @@ import java.util.stream.Collectors;
 
 /** The persistent settings that the global state of a lost cluster has brought. */
 public record LostSettings(TargetCluster cluster) {
-    /** Removes those that keep data out, and renews the pause. Returns a line for each setting that is removed or overridden. */
-    public List<String> override() {
+    /**
+     * Removes those that keep data out, and renews the pause. Returns a line for each setting that is removed or overridden.
+     *
+     * @param rate the transient limit on recoveries that the restore sets; empty if it sets none
+     */
+    public List<String> override(Optional<String> rate) {
         List<String> lines = removeBlocking();
         // Only a change makes Elasticsearch archive the settings that it does not know. It then refuses each further
         // one.
@@ -25,7 +29,7 @@ public record LostSettings(TargetCluster cluster) {
         lines.addAll(removeBlocking());
         RecoveryPause.begin(cluster); // Before 8.7, the global state includes whether ILM runs.
         persistent().forEach((key, value) -> RecoveryPause.value(key)
-                .or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> key.equals(RecoveryRate.SETTING)))
+                .or(() -> key.equals(RecoveryRate.SETTING) ? rate : Optional.empty())
                 .filter(paused -> !paused.equals(value))
                 .ifPresent(paused -> lines.add(line(key, value, "only during the recovery"))));
         return lines;

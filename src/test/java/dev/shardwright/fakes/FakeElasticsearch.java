@@ -470,6 +470,7 @@ public class FakeElasticsearch implements DataApi {
         index.lacking = false;
         if (!restore.aliases()) {
             index.aliases.clear();
+            index.aliases.putAll(before == null ? Map.of() : before.aliases);
         }
 
         // The shards of a mounted index are recovered from the snapshot that has their files.

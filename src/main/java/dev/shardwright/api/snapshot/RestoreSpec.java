@@ -77,7 +77,7 @@ public record RestoreSpec(
 
         @JsonPropertyDescription(
                 "true: the aliases of the indices are restored, and also point to the restored indices."
-                        + " false: the indices have no aliases. Default: true without rename, false with rename, so that"
+                        + " false: new indices have no aliases, and overwritten ones keep theirs. Default: true without rename, false with rename, so that"
                         + " applications do not find documents twice.")
         Boolean includeAliases,
 
@@ -120,7 +120,8 @@ public record RestoreSpec(
         @Default("Fail")
         @JsonPropertyDescription("Fail (default): if an index with the same name exists, nothing is restored."
                 + " Overwrite: existing indices are closed and get the content of the snapshot; documents that"
-                + " were written to them since the snapshot are lost.")
+                + " were written to them since the snapshot are lost. An index of a data stream is overwritten only"
+                + " if indices has its full name, and stays in its data stream.")
         Conflict conflict,
 
         @Default("Counts")

@@ -22,7 +22,8 @@ import java.util.TreeSet;
  * @param origins the aliases of each index, by its name in the snapshot
  */
 record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<String, IndexOrigin> origins) {
-    private static final String ADVICE = ". Set spec.includeAliases to false to restore the indices without aliases";
+    private static final String ADVICE = ". Set spec.includeAliases to false to restore the indices without aliases"
+            + " of the snapshot. An overwritten index then keeps its present ones";
 
     void check(List<Obstacle> obstacles, List<String> notes) {
         Set<String> writers = new TreeSet<>();
@@ -50,13 +51,13 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
         if (!writers.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AliasConflict,
-                    "these aliases would have two write indices: " + ShortList.of(writers) + ADVICE));
+                    "these aliases would have two write indices: " + ShortList.of(writers)).specAdvice(ADVICE));
         }
         if (!names.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.AliasConflict,
                     "the restored indices have aliases with the names of existing indices or data streams: "
-                            + ShortList.of(names) + ADVICE));
+                            + ShortList.of(names)).specAdvice(ADVICE));
         }
     }
 

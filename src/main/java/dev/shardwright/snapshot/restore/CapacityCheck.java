@@ -59,6 +59,11 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards, Optional<Lo
         return Optional.of(shards);
     }
 
+    /** A restore that only overwrites indices adds no shard, and reuses or replaces their files. */
+    CapacityCheck inPlace() {
+        return new CapacityCheck(bytes, Optional.of(0), Optional.of(0L));
+    }
+
     /** Checks whether the cluster has enough disk space and allows enough shards. Notes what cannot be checked. */
     void check(Optional<ClusterCapacity> there, List<Obstacle> obstacles, List<String> notes) {
         if (there.isEmpty()) {
@@ -70,7 +75,7 @@ record CapacityCheck(Optional<Long> bytes, Optional<Integer> shards, Optional<Lo
         if (shards.isEmpty()) {
             notes.add("the number of shards is not known, so the limit on shards was not checked");
         }
-        shards.filter(s -> s > capacity.shardsLeft())
+        shards.filter(s -> s > Math.max(0, capacity.shardsLeft()))
                 .ifPresent(s -> obstacles.add(new Obstacle(
                         SnapshotReason.TooManyShards,
                         "the indices have " + s + " shards, and the cluster allows " + capacity.shardsLeft()

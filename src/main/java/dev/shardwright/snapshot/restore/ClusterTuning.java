@@ -47,6 +47,10 @@ record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPo
         return settings.containsKey(RecoveryRate.SETTING);
     }
 
+    Optional<String> changedRate() {
+        return Optional.ofNullable(settings.get(RecoveryRate.SETTING));
+    }
+
     boolean changesNothing() {
         return settings.isEmpty() && !pausesPolicies;
     }

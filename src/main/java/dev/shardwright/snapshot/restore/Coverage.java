@@ -26,6 +26,8 @@ import java.util.TreeMap;
  * @param carried the counts from the metadata of the snapshot, if there are no others
  * @param tuning the temporary changes of the cluster; null if its settings are not known
  * @param recovery null unless it is an attempt of a recovery
+ * @param warnings the {@link SideEffects} that the result names
+ * @param rolledOver the overwritten indices that keep {@link SideEffects#ROLLED_OVER}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -41,7 +43,9 @@ record Coverage(
         List<String> lifecycles,
         List<CarriedCounts.Group> carried,
         ClusterTuning tuning,
-        RecoveryChanges recovery) {
+        RecoveryChanges recovery,
+        List<String> warnings,
+        List<String> rolledOver) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 
@@ -53,6 +57,8 @@ record Coverage(
         systemBefore = sorted(systemBefore);
         lifecycles = Copies.of(lifecycles);
         carried = Copies.of(carried);
+        warnings = Copies.of(warnings);
+        rolledOver = Copies.of(rolledOver);
     }
 
     private static Map<String, String> sorted(Map<String, String> map) {

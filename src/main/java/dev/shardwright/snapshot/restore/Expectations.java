@@ -38,11 +38,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         groups.forEach(group -> group.indices().forEach(whole::remove));
         Map<String, String> excused = new TreeMap<>(chosen.coverage().excused());
         whole.forEach(index -> excused.putIfAbsent(index, "it has no count of its own in the snapshot"));
-        return new RestoreTargets(
-                chosen.names(),
-                chosen.targets(),
-                chosen.streams(),
-                chosen.possible(),
+        return chosen.with(
                 chosen.coverage().toBuilder().carried(groups).excused(excused).build());
     }
 
@@ -61,8 +57,8 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         if (spec.compareWith() == null && counts.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.NothingToCompareWith,
-                    "the expected number of documents is not known, because the counts are missing or cannot be read:"
-                            + " set spec.snapshotRef to a Snapshot that counted"
+                    "the expected number of documents is not known, because the counts are missing or cannot be read")
+                    .specAdvice(": set spec.snapshotRef to a Snapshot that counted"
                             + " them, spec.compareWith to a cluster that has them, or spec.verification to None"));
             return;
         }
@@ -74,7 +70,7 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
             obstacles.add(new Obstacle(
                     SnapshotReason.NothingToCompareWith,
                     "none of the indices can be compared, for example " + first.getKey() + " (" + first.getValue()
-                            + "): set spec.verification to None"));
+                            + ")").specAdvice(": set spec.verification to None"));
         } else if (spec.verification() == Verification.CountsAndSamples && !areRemembered()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.NothingToCompareWith,

@@ -52,8 +52,8 @@ record IndexVersions(ServerIdentity server, Optional<String> license) {
         } else if (!WITH_ARCHIVES.contains(license.get())) {
             obstacles.add(new Obstacle(
                     SnapshotReason.IndexTooOld,
-                    message + "The license of the cluster (" + license.get() + ") does not include archive indices. "
-                            + advice));
+                    message + "The license of the cluster (" + license.get() + ") does not include archive indices")
+                    .specAdvice(". " + advice));
         }
     }
 

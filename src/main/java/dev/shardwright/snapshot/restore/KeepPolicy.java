@@ -40,9 +40,10 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
                         + (progress.refused().isEmpty()
                                 ? ""
                                 : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
-                                        + " have, delete the index and restore it again with these settings in spec.ignoreIndexSettings")
-                        + ". The cluster is red, and its snapshots fail, until you delete these indices: "
+                                        + " have, restore it again with these settings in spec.ignoreIndexSettings")
+                        + ". The cluster is red, and its snapshots fail, until you create a new Restore of these indices with spec.conflict: Overwrite, or delete them: "
                         + ShortList.of(progress.unfinished())
+                        + ". Both lose what clients have written to their other shards"
                         + (hasOverwritten
                                 ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
                                 : ""));

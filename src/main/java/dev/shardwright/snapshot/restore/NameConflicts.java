@@ -1,10 +1,12 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
+import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -14,13 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds names that already exist in the cluster: indices, which can be overwritten if the spec allows it, aliases and
  * data streams.
  */
 final class NameConflicts {
+    private static final String RENAME = ". Restore under other names (spec.rename)";
+    private static final String OR_RENAME = ", or restore under other names (spec.rename)";
+    private static final int LISTED = 5;
+
     private final Conflict policy;
+    private final MemberOverwriteRule members;
     private final RestoreFacts facts;
     private final Optional<Counts> counts;
     private final Set<String> incomplete;
@@ -34,12 +42,14 @@ final class NameConflicts {
      * @param obstacles the list to which conflicts are added
      */
     NameConflicts(
-            Conflict policy,
+            RestoreSpec spec,
+            SnapshotInfo snapshot,
             RestoreFacts facts,
             Optional<Counts> counts,
             Set<String> incomplete,
             List<Obstacle> obstacles) {
-        this.policy = policy;
+        this.policy = spec.conflict();
+        this.members = new MemberOverwriteRule(spec, snapshot);
         this.facts = facts;
         this.counts = counts;
         this.incomplete = incomplete;
@@ -58,6 +68,9 @@ final class NameConflicts {
         List<String> inTheWay = new ArrayList<>();
         List<IndexDetails> overwritten = new ArrayList<>();
         targets.forEach((source, target) -> find(target).ifPresent(index -> {
+            if (facts.streamOf(target).filter(streams::contains).isPresent()) {
+                return; // The conflict of its data stream names it.
+            }
             if (policy == Conflict.Fail) {
                 inTheWay.add(target);
             } else if (fits(source, index)) {
@@ -65,9 +78,9 @@ final class NameConflicts {
             }
         }));
         if (!inTheWay.isEmpty()) {
-            add("these indices already exist: " + ShortList.of(inTheWay)
-                    + ". Delete them, restore under other names (spec.rename), or set spec.conflict: Overwrite to"
-                    + " replace their content");
+            obstacles.add(conflict("these indices already exist: " + ShortList.of(inTheWay))
+                    .specAdvice(RENAME + ", or set spec.conflict: Overwrite to lose the writes since this snapshot")
+                    .and(". Delete them only if you do not need the writes since their last snapshot"));
         }
         checkOthers(targets, streams);
         return List.copyOf(overwritten);
@@ -84,36 +97,60 @@ final class NameConflicts {
                 .sorted()
                 .toList();
         if (policy == Conflict.Fail && !closed.isEmpty()) {
-            add(
-                    "these closed indices would be overwritten if they belong to a data stream in the snapshot, which is not"
-                            + " known: " + ShortList.of(closed)
-                            + ". Open them, or restore under other names (spec.rename)");
+            obstacles.add(conflict("these closed indices would be overwritten if they belong to a data stream in the"
+                            + " snapshot, which is not known: " + ShortList.of(closed) + ". Open them")
+                    .specAdvice(OR_RENAME));
         }
     }
 
     private void checkOthers(Map<String, String> targets, List<String> streams) {
         facts.unreadable().stream()
                 .filter(index -> targets.containsValue(index.name()) || streams.contains(index.name()))
-                .forEach(index -> add("index " + index.name() + " already exists, and " + index.why()
-                        + ". Delete it, or restore under another name (spec.rename)"));
+                .forEach(index -> obstacles.add(inTheWay("index " + index.name() + " already exists, and " + index.why())));
         List<String> aliases = facts.aliases().stream()
                 .map(AliasInfo::alias)
                 .filter(a -> targets.containsValue(a) || streams.contains(a))
                 .distinct()
                 .toList();
         if (!aliases.isEmpty()) {
-            add("these aliases already exist: " + ShortList.of(aliases)
-                    + ". Remove them, or restore under other names (spec.rename)");
+            obstacles.add(conflict("these aliases already exist: " + ShortList.of(aliases) + ". Remove them")
+                    .specAdvice(OR_RENAME));
         }
-        List<String> taken = facts.streams().stream()
-                .map(DataStreamInfo::name)
-                .filter(s -> streams.contains(s) || targets.containsValue(s))
+        List<DataStreamInfo> taken = facts.streams().stream()
+                .filter(s -> streams.contains(s.name()) || targets.containsValue(s.name()))
                 .toList();
         if (!taken.isEmpty()) {
-            add("these data streams already exist and cannot be overwritten: " + ShortList.of(taken)
-                    + ". Stop their writers, which would create them again"
-                    + ". Delete them, or restore under other names (spec.rename)");
+            obstacles.add(existing(taken, targets));
         }
+    }
+
+    /** Elasticsearch would replace the list of members, so that searches miss the newer ones. */
+    private Obstacle existing(List<DataStreamInfo> streams, Map<String, String> targets) {
+        Map<Boolean, List<String>> stored = streams.stream()
+                .flatMap(stream -> stream.all().stream())
+                .collect(Collectors.partitioningBy(name ->
+                        targets.containsValue(name) && find(name).filter(members::isNewer).isEmpty()));
+        List<String> restorable = stored.get(true).stream().filter(targets::containsKey).toList();
+        String problem = "these data streams already exist and cannot be overwritten: "
+                + ShortList.of(streams.stream().map(DataStreamInfo::name).toList())
+                + ". The snapshot lacks "
+                + (stored.get(false).isEmpty() ? "" : ShortList.of(stored.get(false), LISTED) + ", and ")
+                + "all later writes";
+        String inPlace = restorable.isEmpty()
+                ? ""
+                : ". Or, to replace only damaged backing indices, name those in spec.indices, with spec.conflict:"
+                        + " Overwrite: " + ShortList.of(restorable, LISTED);
+        return new Obstacle(
+                SnapshotReason.IndexConflict,
+                problem + RENAME + inPlace,
+                problem + ". Stop their writers, and copy the documents that you need. Then delete the data streams");
+    }
+
+    /** An index or a data stream has the name, and cannot be overwritten. */
+    static Obstacle inTheWay(String problem) {
+        return conflict(problem)
+                .specAdvice(". Create a Restore with other names (spec.rename)")
+                .and(". Delete it only if you do not need its documents: they may be in no snapshot");
     }
 
     /** Elasticsearch can overwrite an index only if the one in the snapshot has the same number of shards. */
@@ -121,27 +158,24 @@ final class NameConflicts {
         Optional<Integer> shards = counts.map(c -> c.indices().get(source)).map(IndexCount::shards);
         boolean same = shards.filter(s -> s != index.shards()).isEmpty();
         if (!same) {
-            add("index " + index.name() + " cannot be overwritten, because it has " + index.shards() + " shards, and "
-                    + shards.get() + " in the snapshot: delete the index, or restore under another name");
+            obstacles.add(inTheWay("index " + index.name() + " cannot be overwritten, because it has " + index.shards()
+                    + " shards, and " + shards.get() + " in the snapshot"));
         }
-        boolean ofStream = facts.streams().stream().anyMatch(s -> s.all().contains(index.name()));
-        if (ofStream) {
-            add("index " + index.name() + " belongs to a data stream and cannot be overwritten: delete the data stream,"
-                    + " or restore under another name");
-        }
+        Optional<String> ofStream = facts.streamOf(index.name()).flatMap(s -> members.refusal(source, index, s));
+        ofStream.map(NameConflicts::conflict).ifPresent(obstacles::add);
         boolean whole = !incomplete.contains(source);
         if (!whole) {
-            add("index " + index.name() + " cannot be overwritten, because the snapshot lacks shards of it: delete the"
-                    + " index, or restore under another name");
+            obstacles.add(conflict("index " + index.name() + " cannot be overwritten, because the snapshot lacks shards"
+                    + " of it: choose another snapshot" + OR_RENAME));
         }
-        return same && !ofStream && whole;
+        return same && ofStream.isEmpty() && whole;
     }
 
     private Optional<IndexDetails> find(String name) {
         return Optional.ofNullable(there.get(name));
     }
 
-    private void add(String message) {
-        obstacles.add(new Obstacle(SnapshotReason.IndexConflict, message));
+    private static Obstacle conflict(String message) {
+        return new Obstacle(SnapshotReason.IndexConflict, message);
     }
 }

@@ -7,5 +7,20 @@ import dev.shardwright.api.snapshot.SnapshotReason;
  *
  * @param reason the reason of the condition
  * @param message what is wrong, and what to do
+ * @param withoutSpecAdvice the message for a user who cannot write the spec of the Restore
  */
-record Obstacle(SnapshotReason reason, String message) {}
+record Obstacle(SnapshotReason reason, String message, String withoutSpecAdvice) {
+    Obstacle(SnapshotReason reason, String message) {
+        this(reason, message, message);
+    }
+
+    /** Appends advice that needs another spec of the Restore. */
+    Obstacle specAdvice(String text) {
+        return new Obstacle(reason, message + text, withoutSpecAdvice);
+    }
+
+    /** Appends text for all users. */
+    Obstacle and(String text) {
+        return new Obstacle(reason, message + text, withoutSpecAdvice + text);
+    }
+}

@@ -114,15 +114,15 @@ final class PreflightCheck {
                 .check(origins, obstacles, notes);
         MountCheck.of(chosen.targets().keySet(), counts)
                 .check(facts.features().flatMap(ClusterFeatures::license), repositories, obstacles, notes);
-        NameConflicts conflicts = new NameConflicts(spec.conflict(), facts, counts, missing.keySet(), obstacles);
+        NameConflicts conflicts = new NameConflicts(spec, snapshot, facts, counts, missing.keySet(), obstacles);
         List<IndexDetails> inTheWay = conflicts.check(chosen.targets(), chosen.streams());
         conflicts.checkPossibleMembers(chosen.possible());
         if (chosen.targets().size() > RestoreSpec.MOST_INDICES) {
             add(
                     SnapshotReason.TooManyIndices,
                     chosen.targets().size() + " indices are selected, and one Restore can restore at most "
-                            + RestoreSpec.MOST_INDICES
-                            + ": create several Restores with fewer indices each (spec.indices)");
+                            + RestoreSpec.MOST_INDICES,
+                    ": create several Restores with fewer indices each (spec.indices)");
         }
         if (spec.includeAliases()) {
             new AliasConflicts(facts, chosen.targets(), origins).check(obstacles, notes);
@@ -130,14 +130,23 @@ final class PreflightCheck {
         facts.features().ifPresent(features -> new AllocationCheck(features, spec.ignoreIndexSettings())
                 .check(origins, obstacles));
         CapacityCheck weight = CapacityCheck.of(chosen, snapshot, facts, counts);
-        weight.check(facts.capacity(), obstacles, notes);
+        boolean isInPlace = !inTheWay.isEmpty()
+                && inTheWay.size() == chosen.targets().size()
+                && spec.indices().containsAll(chosen.names());
+        (isInPlace ? weight.inPlace() : weight).check(facts.capacity(), obstacles, notes);
         new Expectations(spec, counts).check(chosen, missing, obstacles);
         if (facts.features().isEmpty()) {
             notes.add("allocation filters, plugins, lifecycle policies and the license were not checked, because the"
                     + " cluster does not report them");
         }
         notes.addAll(new PreflightNotes(spec, snapshot, chosen, missing, facts, counts).all());
-        return result(chosen, missing, inTheWay, Optional.of(weight), notes);
+        SideEffects effects = new SideEffects(spec, facts, chosen, inTheWay);
+        Coverage coverage = chosen.coverage().toBuilder()
+                .warnings(effects.warnings(new StreamMembers(snapshot, counts), origins))
+                .rolledOver(effects.rolledOver())
+                .build();
+        notes.addAll(coverage.warnings());
+        return result(chosen.with(coverage), missing, inTheWay, Optional.of(weight), notes);
     }
 
     /** What is known about the restored indices, by their names in the snapshot. */
@@ -154,8 +163,8 @@ final class PreflightCheck {
         if (spec.includeGlobalState() && !snapshot.globalState().orElse(true)) {
             add(
                     SnapshotReason.NotInSnapshot,
-                    "the snapshot does not contain the cluster settings, templates and policies: set"
-                            + " spec.includeGlobalState to false, or choose another snapshot");
+                    "the snapshot does not contain the cluster settings, templates and policies",
+                    ": set spec.includeGlobalState to false, or choose another snapshot");
         }
         List<String> absent = spec.featureStates().stream()
                 .filter(feature ->
@@ -184,8 +193,8 @@ final class PreflightCheck {
                     add(
                             SnapshotReason.SnapshotNotGood,
                             "the snapshot lacks shards of "
-                                    + (isListed ? MissingShards.describe(missing) : "some indices")
-                                    + ": set spec.partial to true to restore these indices without the missing shards,"
+                                    + (isListed ? MissingShards.describe(missing) : "some indices"),
+                            ": set spec.partial to true to restore these indices without the missing shards,"
                                     + " or select other indices in spec.indices");
                 } else if (!missing.isEmpty()
                         && !chosen.coverage().onlyState()
@@ -215,6 +224,10 @@ final class PreflightCheck {
 
     private void add(SnapshotReason reason, String message) {
         obstacles.add(new Obstacle(reason, message));
+    }
+
+    private void add(SnapshotReason reason, String problem, String specAdvice) {
+        obstacles.add(new Obstacle(reason, problem).specAdvice(specAdvice));
     }
 
     private List<String> notClosed(Set<String> names) {

@@ -56,12 +56,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         awaitMounts(notes, first.result().record());
         restoreSynonyms(snapshot.get());
         RestoreRun.Checked checked = check(notes);
-        // The rate of the lost cluster protected clients, which this one does not have yet.
-        ClusterTuning tuning = ClusterTuning.of(
-                at,
-                new StoredSettings(
-                        Map.of(), cluster().require(DataApi::storedSettings).temporary()),
-                true);
+        ClusterTuning tuning = tuning();
         return checked.with(coverage -> coverage.tuning(tuning.with(RecoveryPause.ONLY_PRIMARIES))
                 .recovery(new RecoveryChanges(
                         overridden,
@@ -70,6 +65,12 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                                 .filter(checked.result().record().targets()::containsKey)
                                 .toList(),
                         remark(found, checked.facts()))));
+    }
+
+    /** The rate of the lost cluster protected clients, which this one does not have yet. */
+    private ClusterTuning tuning() {
+        StoredSettings stored = cluster().require(DataApi::storedSettings);
+        return ClusterTuning.of(at, new StoredSettings(Map.of(), stored.temporary()), true);
     }
 
     private void requireAwaited() {
@@ -96,7 +97,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                     (key, value) -> cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
         }
         restoreState(true, List.of());
-        List<String> overridden = new LostSettings(cluster()).override();
+        List<String> overridden = new LostSettings(cluster()).override(tuning().changedRate());
         if (isIsolated) {
             cluster()
                     .require(api -> api.resetPersistentSettings(Isolation.REMOVED.stream()

@@ -54,6 +54,14 @@ record RestoreFacts(
                 indices.stream().map(IndexDetails::name), unreadable.stream().map(IndexList.Unreadable::name));
     }
 
+    /** The data stream of the cluster that has this index. */
+    Optional<String> streamOf(String index) {
+        return streams.stream()
+                .filter(stream -> stream.indices().contains(index) || stream.failures().contains(index))
+                .map(DataStreamInfo::name)
+                .findFirst();
+    }
+
     /** Elasticsearch creates some indices by itself, and their names show that. */
     boolean hasNoUserData() {
         return indexNames()

@@ -60,6 +60,11 @@ sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolic
         return record.hasNothingToUndo() ? Optional.empty() : Optional.of(record.changed());
     }
 
+    /** The message with the advice that the user of this Restore can follow. */
+    default String describe(Obstacle obstacle) {
+        return isAttempt() ? obstacle.withoutSpecAdvice() : obstacle.message();
+    }
+
     /** Whether {@link #finish} deletes the restored indices. */
     default boolean deletesIndices() {
         return false;

@@ -116,7 +116,7 @@ record RestorePreparation(
             obstacles.add(new Obstacle(
                     SnapshotReason.SnapshotsInDoubt,
                     "these indices would be lost if the restore failed: " + ShortList.of(replaced, 5)
-                            + ". Restore under other names (spec.rename), and delete the old ones only after that has succeeded."
+                            + ". Restore under other names (spec.rename), and keep the old ones: only they have the writes since the snapshot."
                             + " Note that "
                             + doubt.get().why()));
         }
@@ -130,8 +130,7 @@ record RestorePreparation(
         if (last.isEmpty()) {
             return result;
         }
-        Obstacle hinted = new Obstacle(
-                last.get().reason(), last.get().message() + hint(result.record().place()));
+        Obstacle hinted = last.get().and(hint(result.record().place()));
         return result.with(
                 result.obstacles().stream()
                         .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Copies;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -184,7 +185,11 @@ record RestoreRecord(
     SettingsChange undo() {
         Map<String, Identity> opening = new TreeMap<>();
         closing.forEach(name -> opening.put(name, inTheWay.get(name)));
-        return new SettingsChange(made == null ? Map.of() : made, opening, SettingsChange.Scope.All);
+        Map<String, RestoredIndex> wanted = new TreeMap<>(Copies.of(made));
+        for (String name : coverage().rolledOver()) {
+            wanted.computeIfPresent(name, (same, index) -> index.with(SideEffects.ROLLED_OVER, "true"));
+        }
+        return new SettingsChange(wanted, opening, SettingsChange.Scope.All);
     }
 
     /**
@@ -241,6 +246,12 @@ record RestoreRecord(
             Map<String, String> originals) {
         RestoredIndex {
             originals = Collections.unmodifiableMap(new TreeMap<>(originals));
+        }
+
+        RestoredIndex with(String key, String value) {
+            Map<String, String> settings = new TreeMap<>(originals);
+            settings.put(key, value);
+            return new RestoredIndex(is, settings);
         }
     }
 }

@@ -278,7 +278,8 @@ final class RestoreReport {
         Coverage coverage = record.coverage();
         Map<String, Mount> mounts =
                 MountCheck.of(record.targets().keySet(), expected).mounts();
-        return ". From snapshot " + record.place().snapshot()
+        return coverage.warnings().stream().map(". "::concat).collect(Collectors.joining())
+                + ". From snapshot " + record.place().snapshot()
                 + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
                 + (record.targets().isEmpty() ? "" : ": " + ShortList.of(record.targetNames(), LISTED))
                 + record.recovery().map(RecoveryChanges::describe).orElse("")
@@ -300,7 +301,7 @@ final class RestoreReport {
                 + (passedOver > 0
                         ? "; " + passedOver
                                 + " others could not be compared, because they were written again while the"
-                                + " snapshot was taken"
+                                + " snapshot was taken" + (record.inTheWay().isEmpty() ? "" : ", or after the restore")
                         : "");
     }
 

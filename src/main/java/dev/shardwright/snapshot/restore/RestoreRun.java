@@ -84,15 +84,17 @@ record RestoreRun(
     /** @param mounted the indices that are known to be mounted without the counts */
     Checked check(Set<String> mounted) {
         RestoreFacts facts = RestoreFacts.of(cluster, place, mounted);
-        return new Checked(
+        PreflightCheck.Result result = PreflightCheck.of(
+                spec(),
+                place,
                 facts,
-                PreflightCheck.of(
-                        spec(),
-                        place,
-                        facts,
-                        counts(),
-                        () -> references.pods(restore(), place),
-                        MountCheck.Repositories.of(cluster)));
+                counts(),
+                () -> references.pods(restore(), place),
+                MountCheck.Repositories.of(cluster));
+        return new Checked(facts, result)
+                .with(result.obstacles().stream()
+                        .map(why -> new Obstacle(why.reason(), policy().describe(why)))
+                        .toList());
     }
 
     /** The only node that may hold an index can be restarted during the check. */

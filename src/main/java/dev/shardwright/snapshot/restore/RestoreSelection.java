@@ -70,6 +70,9 @@ final class RestoreSelection {
             dissolved.forEach(s -> skipped.put(s, "it has a mounted index, so its other indices are restored alone"));
         }
         indices.forEach(this::selectIndex);
+        snapshot.indicesByFeature().forEach((feature, system) -> system.stream()
+                .filter(index -> plainNames.contains(index) && !Features.of(spec).contains(feature))
+                .forEach(index -> skipped.put(index, "it is a system index: add " + feature + " to spec.featureStates")));
         isEmpty = streams.isEmpty() && alone.isEmpty();
         if (counts.isPresent() && spec.compareWith() == null) {
             Stream.concat(alone.stream(), ofStreams.stream())
@@ -213,7 +216,7 @@ final class RestoreSelection {
     private boolean isFree(String index, String pattern) {
         boolean isFree = facts.indexNames().noneMatch(name -> Wildcards.match(pattern, name));
         if (!isFree) {
-            skipped.put(index, "the cluster has its own " + pattern + ": delete these, and name it in spec.indices");
+            skipped.put(index, "the cluster has its own " + pattern + ": name it in spec.indices to replace that");
         }
         return isFree;
     }

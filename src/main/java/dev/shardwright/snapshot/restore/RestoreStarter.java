@@ -107,7 +107,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         return at.restore().getStatus().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
     }
 
-    private static RestoreRecord result(Seen seen) {
+    private RestoreRecord result(Seen seen) {
         return switch (seen.start()) {
             case RestoreStart.Started(var indices) -> seen.record().withRestored(indices);
             case RestoreStart.NotStarted deleted ->
@@ -115,17 +115,24 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                         SnapshotReason.RestoreFailed,
                         "the indices were deleted immediately after the start of the restore");
             case RestoreStart.NameTaken(var index) ->
-                throw new FailedException(
-                        SnapshotReason.IndexConflict,
-                        "another client has created index " + index + " since the check: nothing was restored. Delete"
-                                + " the index, or use another name (spec.rename), and create a new Restore");
+                throw createdByOthers("index " + index);
             case RestoreStart.UnknownOrigin(var index) ->
-                throw new FailedException(
+                throw failure(new Obstacle(
                         SnapshotReason.IndexOriginUnknown,
                         "index " + index + " was restored from a snapshot, but Elasticsearch no longer says from which"
                                 + " one, so the operator does not know whether this Restore created it, and does not"
-                                + " change it. If you do not need the index, delete it. Then create a new Restore");
+                                + " change it. Check its documents. Deleting it loses all writes since that restore")
+                        .specAdvice(". To restore again, create a new Restore"));
         };
+    }
+
+    private FailedException createdByOthers(String what) {
+        return failure(
+                NameConflicts.inTheWay("another client has created " + what + " since the check: nothing was restored"));
+    }
+
+    private FailedException failure(Obstacle why) {
+        return new FailedException(why.reason(), at.policy().describe(why));
     }
 
     /**
@@ -145,12 +152,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             start = detect(streams.record());
         }
         if (start instanceof RestoreStart.NotStarted && !streams.found().isEmpty()) {
-            throw new FailedException(
-                    SnapshotReason.IndexConflict,
-                    "another client has created data stream "
-                            + streams.found().getFirst().name()
-                            + " since the check: nothing was restored. Delete the data stream, or use another name"
-                            + " (spec.rename), and create a new Restore");
+            throw createdByOthers("data stream " + streams.found().getFirst().name());
         }
         return new Seen(start, streams.record());
     }
@@ -206,7 +208,8 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         for (IndexDetails index : at.cluster().require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
-                requireAccepted(at.cluster().ask(api -> api.close(index.name())), "an index could not be closed: ", "");
+                requireAccepted(at.cluster().ask(api -> api.close(index.name())), "an index could not be closed: ",
+                        ". This server needs a rollover first: POST /<data stream>/_rollover. Then create a new Restore");
             }
         }
     }
@@ -218,7 +221,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         requireAccepted(
                 outcome,
                 "Elasticsearch refused the restore, and nothing was restored: ",
-                ". Set spec.includeAliases to false");
+                at.policy().isAttempt() ? "" : ". Set spec.includeAliases to false");
     }
 
     /**
@@ -240,12 +243,12 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     private void requireNoNewIndex(List<IndexDetails> all, Set<String> possible) {
         for (IndexDetails index : all) {
             if (possible.contains(index.name()) && !index.open()) {
-                throw new FailedException(
+                throw failure(new Obstacle(
                         SnapshotReason.IndexConflict,
                         "index " + index.name()
                                 + " was closed or created since the check, and would be overwritten if it"
-                                + " belongs to a data stream in the snapshot: nothing was restored. Open it, and create a new"
-                                + " Restore");
+                                + " belongs to a data stream in the snapshot: nothing was restored. Open it")
+                        .specAdvice(", and create a new Restore"));
             }
         }
         for (IndexDetails index : all) {
@@ -277,15 +280,15 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                 && !Identity.of(index).equals(record.inTheWay().get(index.name()));
     }
 
-    /** @param aliases what to do if the request was refused because of an alias */
-    private static void requireAccepted(Outcome<Done> outcome, String failure, String aliases) {
+    /** @param advice what to do if the request was refused because of a write index, or of write indices */
+    private static void requireAccepted(Outcome<Done> outcome, String failure, String advice) {
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (TEMPORARY.contains(why.type())) {
                 throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
             }
             throw new FailedException(
                     ConnectionReason.Refused,
-                    failure + ErrorText.of(why) + (why.reason().contains("write index") ? aliases : ""));
+                    failure + ErrorText.of(why) + (why.reason().contains("write ind") ? advice : ""));
         }
     }
 }

@@ -76,6 +76,10 @@ record RestoreTargets(
                 coverage);
     }
 
+    RestoreTargets with(Coverage other) {
+        return new RestoreTargets(names, targets, streams, possible, other);
+    }
+
     /** A list that matches nothing by mistake must not lead to a restore that only replaces the state. */
     private static void checkOnlyState(
             RestoreSpec spec, SnapshotInfo snapshot, Coverage coverage, List<Obstacle> obstacles) {
@@ -91,8 +95,8 @@ record RestoreTargets(
         obstacles.add(new Obstacle(
                 SnapshotReason.NothingToRestore,
                 "spec.indices matches no index and no data stream in the snapshot"
-                        + (coverage.skipped().isEmpty() ? "" : ", except " + coverage.describeSkipped())
-                        + advice));
+                        + (coverage.skipped().isEmpty() ? "" : ", except " + coverage.describeSkipped()))
+                .specAdvice(advice));
     }
 
     private static void checkNames(Map<String, String> targets, List<String> streams, List<Obstacle> obstacles) {

@@ -54,7 +54,7 @@ record RestoreVerifier(
                             : run.retry(() -> cluster.ask(index::run)));
         }
         Counts remembered = record.coverage().carried().isEmpty()
-                ? references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING)
+                ? withLaterWrites(references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING), found)
                 : CarriedCounts.expected(
                         record.coverage().carried(),
                         index -> found.get(record.targets().get(index)));
@@ -64,6 +64,21 @@ record RestoreVerifier(
         return spec.verification() == Verification.CountsAndSamples
                 ? comparison.with(SampleComparison.of(record.targets(), remembered, documents(remembered)))
                 : comparison;
+    }
+
+    /** The clients of an overwritten index write again as soon as a shard has started. */
+    private Counts withLaterWrites(Counts stored, Map<String, Counted> found) {
+        RestorePolicy policy = RestorePolicy.of(run.resource());
+        if (policy.overwritesCopies() || policy.isIsolated()) {
+            return stored;
+        }
+        Map<String, IndexCount> expected = new TreeMap<>(stored.indices());
+        record.targets().forEach((source, target) -> {
+            if (record.inTheWay().containsKey(target) && found.get(target) instanceof Counted.Of(var count)) {
+                expected.computeIfPresent(source, (same, recorded) -> recorded.withWritesUntil(count));
+            }
+        });
+        return new Counts(stored.snapshot(), stored.names(), expected);
     }
 
     /** Compares with the documents in another cluster, for snapshots that were not counted. */

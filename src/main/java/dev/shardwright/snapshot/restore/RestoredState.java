@@ -53,12 +53,13 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
         if (replaced.size() < record.coverage().system().size()) {
             return false;
         }
-        throw new FailedException(
+        Obstacle unknown = new Obstacle(
                 SnapshotReason.IndexOriginUnknown,
                 "system index " + replaced.getFirst()
                         + " is new since the check, but Elasticsearch does not say whether"
-                        + " it comes from this snapshot. The restore is not repeated: check the feature, and create a"
-                        + " new Restore if it has not been restored");
+                        + " it comes from this snapshot. The restore is not repeated: check the feature")
+                .specAdvice(", and create a new Restore if it has not been restored");
+        throw new FailedException(unknown.reason(), RestorePolicy.of(restore).describe(unknown));
     }
 
     /** Whether Elasticsearch says that a system index was restored from this snapshot since the check. */

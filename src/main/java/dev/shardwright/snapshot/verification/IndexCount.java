@@ -32,6 +32,7 @@ public record IndexCount(
         List<Sample> samples,
         IndexOrigin origin,
         Long lag) {
+    /** This text is a stored format: {@link #wasReplaced} finds it in the counts of earlier releases. */
     private static final String REPLACED = "the index was deleted and created again while the snapshot was taken";
 
     public IndexCount {
@@ -114,6 +115,17 @@ public record IndexCount(
     public boolean allows(DocumentCount found) {
         long most = before != null && lag == null ? Math.max(highest, found.operations()) : highest;
         return lowest <= found.documents() && found.documents() <= most;
+    }
+
+    /** The numbers for a restored index that clients write to. Each write changes the number of documents by at most one. */
+    public IndexCount withWritesUntil(DocumentCount found) {
+        if (!isCounted() || operations == null || found.operations() <= operations) {
+            return this;
+        }
+        long writes = found.operations() - countedOperations();
+        long least = Math.min(lowest, Math.max(0, before - writes));
+        long most = Math.max(highest, before + writes);
+        return new IndexCount(uuid, shards, before, operations, least, most, null, samples, origin, lag);
     }
 
     /** Whether the count before the snapshot may be that of another index of this name. */

@@ -91,6 +91,12 @@ class CheckedCluster extends FakeElasticsearch {
         return identity(index).equals(listed.get(index.name));
     }
 
+    /** The clients of an overwritten index may write to it before it is counted. */
+    private boolean isInUseAgain(FakeIndex index) {
+        return replaceable.containsKey(index.name)
+                && index.operations > stored.get(index.source.orElseThrow().index()).operations;
+    }
+
     private FakeIndex require(String name, BiPredicate<CheckedCluster, FakeIndex> isAllowed, String what) {
         FakeIndex index = indices.get(name);
         if (index != null && !isAllowed.test(this, index) && isListed(index)) {
@@ -156,7 +162,7 @@ class CheckedCluster extends FakeElasticsearch {
             indices.get(name)
                     .source
                     .ifPresent(s -> matchesSnapshot.put(
-                            name, stored.get(s.index()).documents.size() == documents));
+                            name, stored.get(s.index()).documents.size() == documents || isInUseAgain(indices.get(name))));
         }
         return reply;
     }
@@ -165,7 +171,7 @@ class CheckedCluster extends FakeElasticsearch {
     public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
         Optional.ofNullable(indices.get(name))
                 .ifPresent(index -> index.source.ifPresent(s -> matchesSnapshot.merge(
-                        name, stored.get(s.index()).documents.equals(index.documents), Boolean::logicalAnd)));
+                        name, stored.get(s.index()).documents.equals(index.documents) || isInUseAgain(index), Boolean::logicalAnd)));
         return super.documents(name, keys);
     }
 }

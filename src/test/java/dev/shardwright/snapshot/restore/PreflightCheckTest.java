@@ -159,7 +159,7 @@ class PreflightCheckTest {
                         "conflict: Overwrite"),
                 row(
                         "IndexConflict",
-                        "index a belongs to a data stream",
+                        "index a belongs to data stream logs",
                         with(
                                 RestoreFixtures.facts(SNAPSHOT, List.of(CONFLICTING)),
                                 List.of(new DataStreamInfo("logs", List.of("a"))),

@@ -83,6 +83,27 @@ class RecoveryAttemptTest {
         RestoreFromBucketTest.asRecovery(world, 2);
     }
 
+    @Test
+    void refusalAdvisesNoFieldOfARestore() {
+        world.stored().globalState = false;
+        world.cluster.indices.put("a", new FakeIndex("a", "of-a-client", 1, Map.of()));
+        world.cluster.indices.get("a").write("mine", "m");
+        world.cluster.indices.get("a").aliases.put("b", false);
+
+        assertThat(endsWith("NotInSnapshot"))
+                .contains("these indices already exist: a", "these aliases already exist: b")
+                .doesNotContain("spec.");
+    }
+
+    @Test
+    void rateOfTheLostClusterIsNotOverriddenIfTheNodesHaveOne() {
+        world.stored().persistentSettings.put("indices.recovery.max_bytes_per_sec", new TextNode("10mb"));
+        world.configuredRate = Optional.of("50mb");
+
+        assertThat(endsWith("Verified")).doesNotContain("max_bytes_per_sec");
+        assertThat(world.status().overridden()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "cluster.routing.allocation.enable, none",
