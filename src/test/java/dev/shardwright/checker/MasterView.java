@@ -67,6 +67,10 @@ public record MasterView(Instant at, JsonNode state) {
                 .toList();
     }
 
+    public boolean recoversShards() {
+        return state.path("routing_table").findValuesAsText("state").contains("INITIALIZING");
+    }
+
     public boolean restores() {
         return !state.at("/restore/snapshots").isEmpty();
     }

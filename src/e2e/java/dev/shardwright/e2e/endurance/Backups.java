@@ -21,6 +21,9 @@ final class Backups {
     private static final int OLD_DOCUMENTS = 2000;
     private static final Duration UNTIL_DELETED = Duration.ofMinutes(10);
 
+    /** The retention of the schedule in shop.yaml. */
+    private static final int MAX_COUNT = 5;
+
     private final Installation shop;
     private final Documents documents;
 
@@ -37,7 +40,7 @@ final class Backups {
     }
 
     static boolean isCopy(String index) {
-        return index.matches("(drill-|shardwright-drill-|shardwright-proof-|copy).*");
+        return index.matches("(\\.ds-)?(drill-|shardwright-drill-|shardwright-proof-|copy).*");
     }
 
     /** Adds an index for the lifecycle, and one that never changes: its files are in each later snapshot. */
@@ -172,8 +175,10 @@ final class Backups {
                 .flatMap(snapshot -> documents.inSnapshot(
                         repository, snapshot.path("snapshot").asText(), index))
                 .map(Map::size);
+        // Retention can keep older snapshots beside the newest ones, for a recovery.
         boolean hasExpired = !snapshots.isEmpty()
-                && Api.time(snapshots.getFirst(), "/start_time").isAfter(lastSeen);
+                && Api.time(snapshots.get(Math.max(0, snapshots.size() - MAX_COUNT)), "/start_time")
+                        .isAfter(lastSeen);
         // Files can be lost between the proof and the deletion, which faults delay.
         boolean wasDamagedTooLate =
                 damage.filter(at -> at.plusSeconds(90).isAfter(lastSeen)).isPresent();

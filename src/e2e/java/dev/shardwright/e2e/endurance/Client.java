@@ -39,7 +39,7 @@ final class Client {
         for (int i = 0; i < WRITES_IN_A_REQUEST; i++) {
             body.append(nextWrite());
         }
-        Https.Answer answer = send("POST /orders/_bulk?timeout=5s", body.toString());
+        Https.Answer answer = send(shop.https(), "POST /orders/_bulk?timeout=5s", body.toString());
         List<String> results = new ArrayList<>();
         int confirmed = 0;
         for (JsonNode item : answer.isOk() ? answer.json().path("items") : MissingNode.getInstance()) {
@@ -59,8 +59,9 @@ final class Client {
                 "up to " + sequence + " " + (answer.isOk() ? results : answer));
     }
 
-    void search() {
+    void search(Https https) {
         Https.Answer answer = send(
+                https,
                 "GET /orders/_search?size=1&sort=value:desc&allow_partial_search_results=false&filter_path=hits.hits._id",
                 "");
         note("searches", answer.isOk(), answer.toString());
@@ -85,9 +86,8 @@ final class Client {
         return "{\"" + operation + "\": {\"_id\": \"" + id + "\"}}\n";
     }
 
-    private Https.Answer send(String request, String body) {
-        return shop.https()
-                .send(shop.observer().service(), Login.of(shop.observer().secret(user)), TIMEOUT, request, body);
+    private Https.Answer send(Https https, String request, String body) {
+        return https.send(shop.observer().service(), Login.of(shop.observer().secret(user)), TIMEOUT, request, body);
     }
 
     private void note(String lane, boolean succeeded, String answer) {

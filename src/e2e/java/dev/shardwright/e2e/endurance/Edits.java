@@ -5,24 +5,25 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Template;
-import java.util.List;
 import java.util.Map;
 
 /** What users change in one round. Each method returns what it has done. */
-record Edits(Installation shop, int round) {
+record Edits(Installation shop, Layout layout, int round) {
 
     String scale(Step step) {
-        int replicas = pool(shop.git().cluster()).path("replicas").asInt() > 3 ? 3 : step.variant(List.of(4, 4, 5));
+        int replicas = pool(shop.git().cluster()).path("replicas").asInt() > layout.fewest()
+                ? layout.fewest()
+                : step.variant(layout.more());
         shop.git().change(cluster -> cluster.with(copy -> pool(copy).put("replicas", replicas)));
         return "to " + replicas;
     }
 
-    /** The new pool has three nodes, so that both pools fit on the machine. */
+    /** The new pool has the fewest nodes, so that both pools fit on the machine. */
     String renamePool() {
         shop.git()
                 .change(cluster -> cluster.with(
-                        copy -> pool(copy).put("name", "pool" + round).put("replicas", 3)));
-        return "to pool" + round + ", with 3 nodes";
+                        copy -> pool(copy).put("name", "pool" + round).put("replicas", layout.fewest())));
+        return "to pool" + round + ", with " + layout.fewest() + " nodes";
     }
 
     String changeSettings() {
@@ -77,6 +78,6 @@ record Edits(Installation shop, int round) {
     }
 
     private static ObjectNode pool(ClusterManifest cluster) {
-        return (ObjectNode) cluster.pools().get(0);
+        return (ObjectNode) cluster.pools().get(cluster.pools().size() - 1);
     }
 }

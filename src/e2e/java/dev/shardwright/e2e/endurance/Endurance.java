@@ -46,11 +46,11 @@ class Endurance {
         operator.scaleWithoutWaiting(2);
         Path folder = Path.of("target", "endurance", SEED + (RELEASE.isEmpty() ? "" : "-" + RELEASE));
         try (History history = new History(folder);
-                Https https = new Https();
+                Https https = Https.withKeptConnections();
                 Cleanup cleanup = new Cleanup()) {
             Bucket bucket = Bucket.in(namespaces.open("bucket"), cleanup);
-            Installation shop =
-                    Installation.in(namespaces.open("endurance"), bucket, operator, https, history, RELEASE);
+            Git git = new Git(namespaces.open("endurance"), bucket.server(), Layout.of(SEED), RELEASE);
+            Installation shop = Installation.in(git, bucket, operator, https, history);
             try {
                 run(shop, local, audit, cleanup);
             } catch (RuntimeException | AssertionError e) {
@@ -72,9 +72,10 @@ class Endurance {
     private static void run(Installation shop, LocalKubernetes local, AuditLog audit, Cleanup cleanup) {
         Backups backups = new Backups(shop);
         Mistakes mistakes = new Mistakes(shop);
+        Team team = new Team(shop, mistakes);
         Access access = new Access(shop);
         LastingData lasting = new LastingData(shop, SEED);
-        RoundChecks checks = new RoundChecks(shop, backups, mistakes, access, lasting, audit);
+        RoundChecks checks = new RoundChecks(shop, backups, team, access, lasting, audit);
         shop.git().sync();
         every(500, "poll of the master", shop.observer()::pollMaster, cleanup);
         every(
@@ -83,6 +84,7 @@ class Endurance {
                 () -> {
                     shop.observer().pollNodes();
                     mistakes.watch();
+                    new ClientOutages(shop).watch();
                 },
                 cleanup);
         every(
@@ -94,6 +96,8 @@ class Endurance {
                     backups.watch();
                 },
                 cleanup);
+        Https searches = Https.withNewConnections();
+        cleanup.add(searches::close);
         for (String user : List.of("web", "batch")) {
             Waiting.until(
                     "the Secret of " + user,
@@ -102,7 +106,7 @@ class Endurance {
                     () -> !shop.observer().secret(user).isMissingNode());
             Client client = new Client(user, shop, SEED + user.hashCode());
             every(500, "writes of " + user, client::write, cleanup);
-            every(2000, "searches of " + user, client::search, cleanup);
+            every(2000, "searches of " + user, () -> client.search(searches), cleanup);
         }
         lasting.create();
         checks.judge(shop.history().began(), Instant.now());
@@ -117,7 +121,7 @@ class Endurance {
             backups.addIndices(round);
             new Round(
                             shop,
-                            new Edits(shop, round),
+                            new Edits(shop, Layout.of(SEED), round),
                             mistakes,
                             new Faults(shop, local, cleanup),
                             new Losses(shop, local, cleanup, backups))

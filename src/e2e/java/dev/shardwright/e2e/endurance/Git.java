@@ -29,14 +29,14 @@ final class Git {
     private int rotations;
 
     /** An earlier release gets no field that it lacks. Empty stands for the code of this folder. */
-    Git(TestNamespace namespace, S3Server minio, String release) {
+    Git(TestNamespace namespace, S3Server minio, Layout layout, String release) {
         this.namespace = namespace;
         this.minio = minio;
         String fields = release.isEmpty() ? "" : Command.run("git", "grep", "-h", ":$", release, "--", "deploy/crds");
         recovers = release.isEmpty() || fields.contains(" restoreFrom:");
         proves = release.isEmpty() || fields.contains(" proof:");
         // The test image of version 7 has no plugin for S3.
-        cluster = ClusterManifest.load("mixed")
+        cluster = ClusterManifest.load(layout.manifest())
                 .named("shop")
                 .withVersion(AVAILABLE.major(8))
                 .withStopDelay(Duration.ofSeconds(3));

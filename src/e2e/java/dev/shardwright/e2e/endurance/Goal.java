@@ -6,6 +6,7 @@ import dev.shardwright.e2e.harness.Api;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,14 +39,15 @@ record Goal(Installation shop) {
         if (!reconciling.startsWith("False Done")) {
             open.add("the cluster has Reconciling " + reconciling);
         }
-        JsonNode pool = shop.git().cluster().pools().get(0);
-        String set = "shop-" + pool.path("name").asText();
-        open.addAll(unless("statefulsets", List.of(set)));
-        open.addAll(unless(
-                "pods",
-                IntStream.range(0, pool.path("replicas").asInt())
-                        .mapToObj(i -> set + "-" + i)
-                        .toList()));
+        List<String> sets = new ArrayList<>();
+        List<String> pods = new ArrayList<>();
+        for (JsonNode pool : shop.git().cluster().pools()) {
+            String set = "shop-" + pool.path("name").asText();
+            sets.add(set);
+            IntStream.range(0, pool.path("replicas").asInt()).forEach(i -> pods.add(set + "-" + i));
+        }
+        open.addAll(unless("statefulsets", sets));
+        open.addAll(unless("pods", pods));
         Stream.of("persistentvolumeclaims", "snapshots", "restores")
                 .flatMap(plural -> shop.api().list(plural).stream())
                 .filter(object -> object.path("metadata").has("deletionTimestamp"))
@@ -82,6 +84,6 @@ record Goal(Installation shop) {
 
     private List<String> unless(String plural, List<String> wanted) {
         List<String> found = shop.api().list(plural).stream().map(Api::name).toList();
-        return found.equals(wanted) ? List.of() : List.of("the " + plural + " are " + found);
+        return Set.copyOf(found).equals(Set.copyOf(wanted)) ? List.of() : List.of("the " + plural + " are " + found);
     }
 }

@@ -30,7 +30,12 @@ final class History implements AutoCloseable {
         WITHOUT_FAULTS
     }
 
-    record Sample(Instant at, String value) {}
+    record Sample(Instant at, String value) {
+
+        boolean isGreen() {
+            return value.equals("green");
+        }
+    }
 
     private final Instant began = Instant.now();
     private final PrintStream file;
@@ -85,6 +90,10 @@ final class History implements AutoCloseable {
 
     synchronized void count(String what, long more) {
         counts.merge(what, more, Long::sum);
+    }
+
+    synchronized void longest(String what, Duration time) {
+        counts.merge("longest " + what + ", in seconds", time.toSeconds(), Math::max);
     }
 
     synchronized void finding(String text) {

@@ -30,6 +30,21 @@ final class Https implements AutoCloseable {
 
     private final Map<String, CloseableHttpClient> clientsByAuthorities = new ConcurrentHashMap<>();
 
+    private final boolean keepsConnections;
+
+    private Https(boolean keepsConnections) {
+        this.keepsConnections = keepsConnections;
+    }
+
+    static Https withKeptConnections() {
+        return new Https(true);
+    }
+
+    /** A Service chooses a pod for each connection, so these requests reach all its pods. */
+    static Https withNewConnections() {
+        return new Https(false);
+    }
+
     /** The status is 0 if no answer has come. */
     record Answer(int status, String body) {
 
@@ -54,6 +69,9 @@ final class Https implements AutoCloseable {
         HttpUriRequestBase message =
                 new HttpUriRequestBase(parts[0], URI.create("https://" + address + ":9200" + parts[1]));
         message.setHeader("Authorization", login.header());
+        if (!keepsConnections) {
+            message.setHeader("Connection", "close");
+        }
         message.setConfig(
                 RequestConfig.custom().setResponseTimeout(Timeout.of(timeout)).build());
         if (!body.isEmpty()) {

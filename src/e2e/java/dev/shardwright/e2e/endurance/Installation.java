@@ -3,7 +3,6 @@ package dev.shardwright.e2e.endurance;
 import dev.shardwright.checker.Ledger;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.TestNamespace;
 
 /** The parts of a run that actions and checks share. */
 record Installation(
@@ -17,10 +16,10 @@ record Installation(
         History history) {
 
     static Installation in(
-            TestNamespace namespace, Bucket bucket, Operator operator, Https https, History history, String release) {
-        Api api = new Api(namespace.client(), namespace.name());
+            Git git, Bucket bucket, Operator operator, Https https, History history) {
+        Api api = new Api(git.namespace().client(), git.namespace().name());
         return new Installation(
-                new Git(namespace, bucket.server(), release),
+                git,
                 api,
                 bucket,
                 operator,

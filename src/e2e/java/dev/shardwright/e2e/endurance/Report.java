@@ -68,8 +68,7 @@ record Report(String command, History history, Instant end) {
         for (int i = 0; i < samples.size(); i++) {
             History.Sample sample = samples.get(i);
             if (i + 1 == samples.size() || !samples.get(i + 1).value().equals(sample.value())) {
-                bars.append(
-                        sample.value().equals("green") ? "" : bar(from, sample.at(), sample.value(), sample.value()));
+                bars.append(sample.isGreen() ? "" : bar(from, sample.at(), sample.value(), sample.value()));
                 from = sample.at();
             }
         }

@@ -18,11 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -35,21 +32,19 @@ final class RoundChecks {
     /** The kubelet waits at most five minutes before it starts a container again. */
     private static final Duration STANDSTILL = Duration.ofMinutes(6);
 
-    private static final Pattern MORE_NODES = Pattern.compile("^True NoRoomForShards.*maxSurge to ([0-9]+)");
-
     private final Installation shop;
     private final Backups backups;
-    private final Mistakes mistakes;
+    private final Team team;
     private final Access access;
     private final LastingData lasting;
     private final AuditLog audit;
     private final List<Footprint> footprints = new ArrayList<>();
 
     RoundChecks(
-            Installation shop, Backups backups, Mistakes mistakes, Access access, LastingData lasting, AuditLog audit) {
+            Installation shop, Backups backups, Team team, Access access, LastingData lasting, AuditLog audit) {
         this.shop = shop;
         this.backups = backups;
-        this.mistakes = mistakes;
+        this.team = team;
         this.access = access;
         this.lasting = lasting;
         this.audit = audit;
@@ -59,6 +54,7 @@ final class RoundChecks {
         List<String> open = settle(began);
         open.forEach(what -> shop.history().finding("after the faults, " + what));
         check("stopped nodes", () -> checkStops(roundBegan));
+        check("outages", new ClientOutages(shop)::check);
         check("writes", this::checkWrites);
         if (open.isEmpty()) {
             check("the generated data", lasting::check);
@@ -107,31 +103,13 @@ final class RoundChecks {
     private List<String> open(Instant began) {
         Goal goal = new Goal(shop);
         List<String> open = Stream.<Supplier<List<String>>>of(
-                        mistakes::open,
-                        this::raiseSurgeIfAsked,
+                        team::followStatus,
                         goal::inKubernetes,
                         goal::inElasticsearch,
                         () -> backups.open(began))
                 .flatMap(part -> orError(part).stream())
                 .toList();
         return open.isEmpty() ? orError(access::open) : open;
-    }
-
-    /** A pool that is replaced in an upgrade can need more new nodes at once. Without such an upgrade, that advice is false. */
-    private List<String> raiseSurgeIfAsked() {
-        Matcher advice = MORE_NODES.matcher(Api.condition(shop.api().cluster(), "Stalled"));
-        if (!advice.find()) {
-            return List.of();
-        }
-        int surge = Integer.parseInt(advice.group(1));
-        List<String> versions =
-                shop.observer().ask("GET /_cat/nodes?format=json&h=version").findValuesAsText("version");
-        if (Set.copyOf(versions).size() > 1) {
-            shop.git()
-                    .change(cluster -> cluster.with(
-                            copy -> copy.spec().withObject("/update").put("maxSurge", surge)));
-        }
-        return List.of("Stalled asks for a maxSurge of " + surge);
     }
 
     private static List<String> orError(Supplier<List<String>> part) {

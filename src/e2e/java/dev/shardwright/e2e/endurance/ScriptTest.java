@@ -18,6 +18,11 @@ class ScriptTest {
         assertThat(fiveRounds(7)).extracting(Step::action).contains(Action.values());
     }
 
+    @Test
+    void seedsInARowHaveBothLayouts() {
+        assertThat(Layout.of(8)).isNotEqualTo(Layout.of(7)).isNotEqualTo(Layout.of(9));
+    }
+
     private static List<Step> fiveRounds(long seed) {
         return Stream.generate(new Script(seed)::nextRound)
                 .limit(5)

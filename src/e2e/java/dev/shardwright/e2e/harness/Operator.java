@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,6 +132,16 @@ public final class Operator {
         return leaderIdentity().flatMap(holder -> pods.stream()
                 .filter(pod -> holder.startsWith(Pods.name(pod)))
                 .findFirst());
+    }
+
+    /** Whether a replica has renewed the lease in time. Only then can it write. */
+    public boolean holdsLease() {
+        return Optional.ofNullable(lease().get())
+                .map(Lease::getSpec)
+                .filter(spec -> spec.getRenewTime() != null)
+                .map(spec -> spec.getRenewTime().toInstant().plusSeconds(spec.getLeaseDurationSeconds()))
+                .filter(end -> end.isAfter(Instant.now()))
+                .isPresent();
     }
 
     /** The name under which the leader holds the lease. */

@@ -1,0 +1,53 @@
+package dev.shardwright.e2e.endurance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.Api;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Does what the status of the cluster asks for, where an action of the test explains the request. */
+record Team(Installation shop, Mistakes mistakes) {
+
+    private static final Pattern MORE_NODES = Pattern.compile("^True NoRoomForShards.*maxSurge to ([0-9]+)");
+    private static final Pattern TWO_SNAPSHOTS =
+            Pattern.compile("^True RecoveryBlocked.*no snapshot is plainly the best one. \\(1\\) ([a-z0-9-]+)");
+
+    /** Returns what is still open. */
+    List<String> followStatus() {
+        JsonNode cluster = shop.api().cluster();
+        return Stream.of(mistakes.open(), chooseSnapshot(cluster), raiseSurge(cluster))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** A partial snapshot can have much more data than the newest complete one, which the message names first. */
+    private List<String> chooseSnapshot(JsonNode cluster) {
+        Matcher advice = TWO_SNAPSHOTS.matcher(Api.condition(cluster, "Stalled"));
+        if (advice.find()) {
+            shop.git().change(manifest -> manifest.put("/restoreFrom/snapshot", advice.group(1)));
+            shop.history().count("recoveries that asked for a choice", 1);
+        } else if (cluster.at("/spec/restoreFrom/snapshot").isMissingNode()) {
+            return List.of();
+        } else if (Api.is(cluster, "Ready")) {
+            shop.git().change(manifest -> manifest.put("/restoreFrom", "{}"));
+        }
+        return List.of("restoreFrom names a snapshot");
+    }
+
+    /** A pool that is replaced in an upgrade can need more new nodes at once. Without such an upgrade, that advice is false. */
+    private List<String> raiseSurge(JsonNode cluster) {
+        Matcher advice = MORE_NODES.matcher(Api.condition(cluster, "Stalled"));
+        if (!advice.find()) {
+            return List.of();
+        }
+        List<String> versions =
+                shop.observer().ask("GET /_cat/nodes?format=json&h=version").findValuesAsText("version");
+        if (Set.copyOf(versions).size() > 1) {
+            shop.git().change(manifest -> manifest.put("/update/maxSurge", advice.group(1)));
+        }
+        return List.of("Stalled asks for a maxSurge of " + advice.group(1));
+    }
+}
