@@ -34,13 +34,20 @@ enum Action {
     LOSE_HOST(Kind.LOSS),
     LOSE_VOLUME(Kind.LOSS),
     LOSE_BUCKET_FILES(Kind.LOSS),
-    LOSE_NAMESPACE(Kind.LOSS);
+    LOSE_NAMESPACE(Kind.LOSS),
+
+    HANG_NODE(Kind.SICKNESS),
+    MAKE_VOLUME_READ_ONLY(Kind.SICKNESS),
+    CORRUPT_SEGMENT(Kind.SICKNESS),
+    CORRUPT_TRANSLOG(Kind.SICKNESS);
 
     enum Kind {
         USER,
         FAULT,
         /** A round has only one: two can destroy all copies of a document, whatever the operator does. */
-        LOSS
+        LOSS,
+        /** Does not end by itself. It follows the other actions, which could end it or destroy the last good copy. */
+        SICKNESS
     }
 
     private final Kind kind;

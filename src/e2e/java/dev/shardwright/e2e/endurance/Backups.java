@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Checks that backups go on, that they restore, and that the lifecycle deletes only what they have. */
 final class Backups {
@@ -59,13 +57,7 @@ final class Backups {
     }
 
     private Instant fill(String index) {
-        String body = IntStream.rangeClosed(1, OLD_DOCUMENTS)
-                .mapToObj(value -> "{\"index\": {}}\n{\"value\": " + value + "}\n")
-                .collect(Collectors.joining());
-        JsonNode answer = shop.observer().ask("POST /" + index + "/_bulk?filter_path=errors,items.*.error", body);
-        if (answer.path("errors").asBoolean()) {
-            throw new IllegalStateException("cannot fill " + index + ": " + answer.at("/items/0"));
-        }
+        documents.fill(index, OLD_DOCUMENTS);
         return Instant.now();
     }
 
@@ -129,6 +121,19 @@ final class Backups {
         } else if (Api.is(schedule, "Protected")) {
             calledProtected =
                     Optional.of(schedule.at("/status/lastSuccess/name").asText());
+        }
+    }
+
+    /** No other fault says anything about the files of the bucket. */
+    void watchDoubt() {
+        if (damage.isEmpty()) {
+            JsonNode doubt = shop.api()
+                    .get("snapshotrepositories", shop.git().repository())
+                    .at("/status/doubt");
+            // The bucket can lose its files during the request.
+            if (doubt.isObject() && damage.isEmpty()) {
+                shop.history().finding("the intact bucket is in doubt: " + doubt.path("cause").asText());
+            }
         }
     }
 

@@ -4,12 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Reads all documents of an index or of a snapshot, by the API of Elasticsearch alone. */
+/** Writes the documents of an index, and reads them from it or from a snapshot, by the API of Elasticsearch alone. */
 record Documents(Observer observer) {
 
     /** No snapshot takes it, because it has the setting that marks a test copy. */
     private static final String COPY = "checker";
+
+    void fill(String index, int documents) {
+        String body = IntStream.rangeClosed(1, documents)
+                .mapToObj(value -> "{\"index\": {}}\n{\"value\": " + value + "}\n")
+                .collect(Collectors.joining());
+        JsonNode answer = observer.ask("POST /" + index + "/_bulk?filter_path=errors,items.*.error", body);
+        if (answer.path("errors").asBoolean()) {
+            throw new IllegalStateException("cannot fill " + index + ": " + answer.at("/items/0"));
+        }
+    }
 
     /** The value of each document, by its ID. */
     Map<String, Long> in(String index) {

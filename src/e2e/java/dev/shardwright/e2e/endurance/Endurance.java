@@ -94,6 +94,7 @@ class Endurance {
                     shop.observer().pollOtherObjects();
                     access.watch();
                     backups.watch();
+                    backups.watchDoubt();
                 },
                 cleanup);
         Https searches = Https.withNewConnections();
@@ -124,8 +125,10 @@ class Endurance {
                             new Edits(shop, Layout.of(SEED), round),
                             mistakes,
                             new Faults(shop, local, cleanup),
-                            new Losses(shop, local, cleanup, backups))
-                    .play(script.nextRound());
+                            new Losses(shop, local, cleanup, backups),
+                            new NodeSicknesses(shop, cleanup),
+                            new CorruptFiles(shop, backups, "archive-" + round))
+                    .play(script.nextRound(), checks);
             checks.judge(began, Instant.now());
             shop.history().count("rounds", 1);
         }

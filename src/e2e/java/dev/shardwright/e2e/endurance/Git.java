@@ -39,7 +39,8 @@ final class Git {
         cluster = ClusterManifest.load(layout.manifest())
                 .named("shop")
                 .withVersion(AVAILABLE.major(8))
-                .withStopDelay(Duration.ofSeconds(3));
+                .withStopDelay(Duration.ofSeconds(3))
+                .put("/config/monitor.fs.health.refresh_interval", NodeSicknesses.VOLUME_CHECK.toSeconds() + "s");
     }
 
     TestNamespace namespace() {

@@ -108,6 +108,12 @@ final class Observer {
         };
     }
 
+    /** Whether each pod is ready, and a member. */
+    boolean hasAllNodes() {
+        List<String> members = view().map(MasterView::members).orElse(List.of());
+        return !sees(Step.Moment.NODE_IS_DOWN) && nodes.stream().map(Pods::name).allMatch(members::contains);
+    }
+
     JsonNode cluster() {
         return cluster;
     }

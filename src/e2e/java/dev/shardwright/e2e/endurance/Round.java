@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.endurance;
 
+import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,15 +8,38 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Runs the steps of one round, each in its own thread. */
-record Round(Installation shop, Edits edits, Mistakes mistakes, Faults faults, Losses losses) {
+/** Runs the steps of one round, each in its own thread, and then its sickness. */
+record Round(
+        Installation shop,
+        Edits edits,
+        Mistakes mistakes,
+        Faults faults,
+        Losses losses,
+        NodeSicknesses sicknesses,
+        CorruptFiles files) {
 
     private static final Duration FOR_THE_MOMENT = Duration.ofSeconds(30);
 
-    void play(List<Step> steps) {
+    void play(List<Step> steps, RoundChecks checks) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            steps.forEach(step -> threads.execute(() -> play(step)));
+            steps.subList(0, steps.size() - 1).forEach(step -> threads.execute(() -> play(step)));
         }
+        Step sickness = steps.getLast();
+        if (checks.settleUntil(() -> canBegin(sickness.action()))) {
+            play(sickness);
+        }
+    }
+
+    /** A node can become sick during a change. A damaged file waits for its end, because snapshots do. */
+    private boolean canBegin(Action sickness) {
+        Observer observer = shop.observer();
+        boolean needsSpec = sickness == Action.CORRUPT_SEGMENT || sickness == Action.CORRUPT_TRANSLOG;
+        return Api.is(observer.cluster(), "Ready")
+                && observer.view().filter(view -> view.health().equals("green")).isPresent()
+                && observer.hasAllNodes()
+                && shop.operator().holdsLease()
+                && (!needsSpec
+                        || Api.condition(shop.api().cluster(), "Reconciling").startsWith("False Done"));
     }
 
     private void play(Step step) {
@@ -69,6 +93,10 @@ record Round(Installation shop, Edits edits, Mistakes mistakes, Faults faults, L
             case LOSE_VOLUME -> losses.loseVolume(step, faults.node(step));
             case LOSE_BUCKET_FILES -> losses.loseBucketFiles();
             case LOSE_NAMESPACE -> losses.loseNamespace();
+            case HANG_NODE -> sicknesses.hang(faults.node(step));
+            case MAKE_VOLUME_READ_ONLY -> sicknesses.makeVolumeReadOnly(faults.node(step));
+            case CORRUPT_SEGMENT -> files.segment();
+            case CORRUPT_TRANSLOG -> files.translog();
         };
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -50,13 +51,21 @@ final class RoundChecks {
         this.audit = audit;
     }
 
+    /** Whether the condition became true, or all is as Git says. Otherwise what is open is a finding. */
+    boolean settleUntil(BooleanSupplier isEnough) {
+        Instant began = Instant.now();
+        return settle(began, () -> {
+            List<String> open = open(began);
+            return orError(() -> isEnough.getAsBoolean() ? List.of() : open);
+        });
+    }
+
     void judge(Instant roundBegan, Instant began) {
-        List<String> open = settle(began);
-        open.forEach(what -> shop.history().finding("after the faults, " + what));
+        boolean isSettled = settle(began, () -> open(began));
         check("stopped nodes", () -> checkStops(roundBegan));
         check("outages", new ClientOutages(shop)::check);
         check("writes", this::checkWrites);
-        if (open.isEmpty()) {
+        if (isSettled) {
             check("the generated data", lasting::check);
             check("claims of the status", this::askWitness);
             check("the operator's size", this::checkFootprint);
@@ -73,8 +82,8 @@ final class RoundChecks {
                         History.Result.WITHOUT_FAULTS);
     }
 
-    /** Returns what is open when the time is over. Only a state of the cluster that is new counts as progress. */
-    private List<String> settle(Instant began) {
+    /** What is open when the time is over is a finding. Only a state of the cluster that is new counts as progress. */
+    private boolean settle(Instant began, Supplier<List<String>> openNow) {
         AtomicReference<List<String>> open = new AtomicReference<>(List.of());
         Map<String, Instant> firstSeen = new HashMap<>();
         Awaitility.await()
@@ -82,7 +91,7 @@ final class RoundChecks {
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(3))
                 .until(() -> {
-                    open.set(open(began));
+                    open.set(openNow.get());
                     shop.history().state("open", open.get().toString());
                     String state = shop.observer().nodes().stream()
                                     .map(pod -> Pods.uid(pod) + Readiness.isPodReady(pod))
@@ -97,7 +106,8 @@ final class RoundChecks {
                             || now.isAfter(began.plus(LIMIT))
                             || now.isAfter(Collections.max(firstSeen.values()).plus(STANDSTILL));
                 });
-        return open.get();
+        open.get().forEach(what -> shop.history().finding("after the faults, " + what));
+        return open.get().isEmpty();
     }
 
     private List<String> open(Instant began) {

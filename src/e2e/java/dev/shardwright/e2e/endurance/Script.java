@@ -18,6 +18,7 @@ final class Script {
         random = new SplittableRandom(seed);
     }
 
+    /** The last step is the sickness. */
     List<Step> nextRound() {
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -25,6 +26,7 @@ final class Script {
             steps.add(step(Action.Kind.FAULT, 60, List.of(Step.Moment.values())));
         }
         steps.add(step(Action.Kind.LOSS, 45, List.of(Step.Moment.values())));
+        steps.add(step(Action.Kind.SICKNESS, 1, List.of(Step.Moment.ANY)));
         return steps;
     }
 

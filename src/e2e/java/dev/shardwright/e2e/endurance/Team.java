@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** Does what the status of the cluster asks for, where an action of the test explains the request. */
 record Team(Installation shop, Mistakes mistakes) {
 
+    private static final String RETRY = "_cluster/reroute?retry_failed=true";
     private static final Pattern MORE_NODES = Pattern.compile("^True NoRoomForShards.*maxSurge to ([0-9]+)");
     private static final Pattern TWO_SNAPSHOTS =
             Pattern.compile("^True RecoveryBlocked.*no snapshot is plainly the best one. \\(1\\) ([a-z0-9-]+)");
@@ -18,9 +19,21 @@ record Team(Installation shop, Mistakes mistakes) {
     /** Returns what is still open. */
     List<String> followStatus() {
         JsonNode cluster = shop.api().cluster();
-        return Stream.of(mistakes.open(), chooseSnapshot(cluster), raiseSurge(cluster))
+        return Stream.of(mistakes.open(), chooseSnapshot(cluster), raiseSurge(cluster), retryShards(cluster))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** A shard can use up its five attempts on a read-only volume. */
+    private List<String> retryShards(JsonNode cluster) {
+        List<History.Span> actions = shop.history().spans();
+        if (!Api.condition(cluster, "Stalled").contains(RETRY)
+                || actions.isEmpty()
+                || !actions.getLast().lane().equals(Action.MAKE_VOLUME_READ_ONLY.inWords())) {
+            return List.of();
+        }
+        shop.observer().ask("POST /" + RETRY);
+        return List.of("Stalled asks for a retry of shards");
     }
 
     /** A partial snapshot can have much more data than the newest complete one, which the message names first. */

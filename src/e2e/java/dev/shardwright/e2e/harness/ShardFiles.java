@@ -51,14 +51,24 @@ public record ShardFiles(Path folder) {
     }
 
     /**
-     * Empties the checkpoint of the translog, and returns its name. A running shard writes that file again, so close the
-     * index first, or freeze the node and then kill it. Elasticsearch notices it when it opens the shard.
+     * Empties the checkpoint of the translog. A running shard writes that file again, so close the index first, or freeze
+     * the node and then kill it. Elasticsearch notices it when it opens the shard. Returns what puts the content back.
      */
-    public String corruptTranslog() {
+    public Runnable corruptTranslog() {
         Path checkpoint = folder.resolve("translog/translog.ckp");
+        byte[] intact = replace(checkpoint, new byte[0]);
+        return () -> {
+            if (Files.exists(checkpoint)) {
+                replace(checkpoint, intact);
+            }
+        };
+    }
+
+    private static byte[] replace(Path file, byte[] content) {
         try {
-            Files.write(checkpoint, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
-            return checkpoint.getFileName().toString();
+            byte[] before = Files.readAllBytes(file);
+            Files.write(file, content, StandardOpenOption.TRUNCATE_EXISTING);
+            return before;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
