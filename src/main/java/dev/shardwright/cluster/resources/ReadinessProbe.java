@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import java.util.List;
 import java.util.Optional;
 
-/** The readiness probe: a node is ready when it has joined a cluster with a master. */
+/** The readiness probe: a node is ready when it has joined a cluster with a master, and answers. */
 public final class ReadinessProbe {
     private static final int PERIOD_SECONDS = 3;
     private static final List<String> SCRIPT = List.of("bash", PodPaths.REVISION + "/ready.sh");
@@ -37,19 +37,13 @@ public final class ReadinessProbe {
 
     /** The readiness probe of a version: the readiness port if it is reliable, or else a request for the master. */
     static Probe probe(String version) {
-        ProbeBuilder probe = new ProbeBuilder()
+        return new ProbeBuilder()
                 .withPeriodSeconds(PERIOD_SECONDS)
                 .withSuccessThreshold(1)
                 .withFailureThreshold(3)
-                .withTimeoutSeconds(usesScript(version) ? 5 : 1);
-        if (!usesScript(version)) {
-            return probe.withNewTcpSocket()
-                    .withPort(new IntOrString(Names.READINESS_PORT))
-                    .endTcpSocket()
-                    .build();
-        }
-        return probe.withNewExec()
-                .withCommand("bash", PodPaths.REVISION + "/ready.sh")
+                .withTimeoutSeconds(5)
+                .withNewExec()
+                .withCommand(usesScript(version) ? SCRIPT : WAIT_FOR_PORT)
                 .endExec()
                 .build();
     }

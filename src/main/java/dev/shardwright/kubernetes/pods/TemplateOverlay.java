@@ -125,7 +125,10 @@ public final class TemplateOverlay {
         if (base instanceof ObjectNode object && overlay instanceof ObjectNode changes) {
             ObjectNode result = object.deepCopy();
             if (HANDLERS.stream().anyMatch(changes::has)) {
-                result.remove(HANDLERS.stream().filter(h -> !changes.has(h)).toList());
+                // The command of a user replaces ours. A merge would append it.
+                result.remove(HANDLERS.stream()
+                        .filter(h -> h.equals("exec") || !changes.has(h))
+                        .toList());
             }
             changes.properties()
                     .forEach(field -> result.set(

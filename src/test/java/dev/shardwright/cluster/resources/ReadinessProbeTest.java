@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,12 +38,8 @@ class ReadinessProbeTest {
     @ValueSource(strings = {"8.7.0", "8.11.3", "8.13.4", "8.19.10", "8.19.21", "9.1.10", "9.2.4", "9.3.0", "9.5.3"})
     void portIsTheProbeOfAllOtherVersions(String version) {
         RenderedPod pod = RenderedPod.of(version, "");
-        assertThat(pod.elasticsearch()
-                        .getReadinessProbe()
-                        .getTcpSocket()
-                        .getPort()
-                        .getIntVal())
-                .isEqualTo(9399);
+        assertThat(ReadinessProbe.needsPort(pod.template().getSpec())).isTrue();
+        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
         assertThat(pod.file("ready.sh")).isEmpty();
         assertThat(pod.template().getSpec().getVolumes())
                 .noneMatch(volume -> volume.getName().equals("probe-user"));
@@ -53,6 +54,45 @@ class ReadinessProbeTest {
         assertThat(ReadinessProbe.neverSucceeds(pod(earlier))).isEqualTo(never);
         assertThat(ReadinessProbe.neverSucceeds(pod(RenderedPod.of(version, "").template())))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "periodSeconds: 10 | true",
+                "tcpSocket: {port: 9399} | false",
+                "httpGet: {port: 8080} | false",
+                "exec: {command: [own]} | false"
+            })
+    void timesOfAUserKeepTheCommandAndAHandlerReplacesIt(String fields, boolean isKept) {
+        RenderedPod pod = RenderedPod.of("9.5.3", RenderedPod.container("readinessProbe: {" + fields + "}"));
+
+        assertThat(pod.elasticsearch().getReadinessProbe().toString().contains("/dev/tcp"))
+                .isEqualTo(isKept);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7.17.29", "9.5.3"})
+    void silentNodeIsUnreadyWithinThirtySeconds(String version) {
+        Probe probe = RenderedPod.of(version, "").elasticsearch().getReadinessProbe();
+
+        assertThat(probe.getFailureThreshold() * (probe.getPeriodSeconds() + probe.getTimeoutSeconds()))
+                .isLessThan(30);
+    }
+
+    @Test
+    void commandSucceedsOnlyIfTheProcessClosesTheConnection() throws IOException, InterruptedException {
+        try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            var probe = new ProcessBuilder(ReadinessProbe.probe("9.5.3").getExec().getCommand().stream()
+                    .map(part -> part.replace("9399", String.valueOf(port.getLocalPort())))
+                    .toList());
+
+            Process answered = probe.start();
+            port.accept().close();
+            assertThat(answered.waitFor()).isZero();
+            assertThat(probe.start().waitFor()).as("only the kernel accepts").isOne();
+        }
     }
 
     private static Pod pod(PodTemplateSpec template) {

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.resources.ChangedField;
+import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.elasticsearch.cluster.Roles;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.kubernetes.Labels;
@@ -32,7 +33,8 @@ import java.util.Set;
  * @param shutdown its shutdown registration, by the operator or another client; empty if it has none, if Elasticsearch
  *     does not list the node, or if the registrations were not read
  * @param zone its zone; empty if the spec has no zones
- * @param idle whether Elasticsearch does not run in its pod and will not start there without a change. For a node that
+ * @param idle whether Elasticsearch does not run in its pod and will not start there without a change, or serves nothing.
+ *     For a node that
  *     must be removed, also whether it never ran
  */
 public record NodeView(
@@ -96,9 +98,9 @@ public record NodeView(
         return unreadyBecauseOf().filter(ShutdownRegistrations::isOurRemoval).isPresent();
     }
 
-    /** The registration that keeps the pod unready: it closes the readiness port. A probe with a command ignores it. */
+    /** The registration that keeps the pod unready: it closes the readiness port. A command that does not use the port ignores it. */
     public Optional<Shutdowns.Entry> unreadyBecauseOf() {
-        return isListedButUnready() && !isProbedByCommand() ? shutdown : Optional.empty();
+        return isListedButUnready() && !isProbedWithoutPort() ? shutdown : Optional.empty();
     }
 
     /** Whether a shutdown registration of another client keeps the pod unready. */
@@ -106,8 +108,9 @@ public record NodeView(
         return unreadyBecauseOf().isPresent() && !isRegistered();
     }
 
-    private boolean isProbedByCommand() {
+    private boolean isProbedWithoutPort() {
         return pod.stream()
+                .filter(p -> !ReadinessProbe.needsPort(p.getSpec()))
                 .flatMap(p -> p.getSpec().getContainers().stream())
                 .filter(c -> Names.CONTAINER.equals(c.getName()))
                 .anyMatch(c ->
