@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class KubernetesActions {
                             changeAttributesClass(claim, name);
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
-                        case KubernetesAction.ReplacePod(var pod, var why) -> replace(pod, why);
+                        case KubernetesAction.ReplacePod(var pod, var why, var gracePeriod) -> replace(pod, why, gracePeriod);
                         case KubernetesAction.ReplaceVolume(var claim, var pod) -> replaceVolume(claim, pod);
                         case KubernetesAction.WithdrawOffer() ->
                             delete(
@@ -173,13 +174,17 @@ public final class KubernetesActions {
     }
 
     private <T extends HasMetadata> List<ApplyFailure> delete(T existing) {
+        return delete(existing, () -> api.delete(existing));
+    }
+
+    private <T extends HasMetadata> List<ApplyFailure> delete(T existing, Runnable request) {
         if (existing.getMetadata().getDeletionTimestamp() != null || !expectations.deleted(existing)) {
             return List.of();
         }
         String object = Names.withKind(existing);
         try {
             // The resourceVersion is a precondition: only the version of the object that the plan used is deleted.
-            api.delete(existing);
+            request.run();
             LOG.info("deleted {} in {}", object, existing.getMetadata().getNamespace());
             return List.of();
         } catch (KubernetesClientException e) {
@@ -188,19 +193,19 @@ public final class KubernetesActions {
         }
     }
 
-    private List<ApplyFailure> replace(Pod pod, String why) {
+    private List<ApplyFailure> replace(Pod pod, String why, Optional<Duration> gracePeriod) {
         LOG.info(
                 "deleting pod {} in {}: {}",
                 pod.getMetadata().getName(),
                 pod.getMetadata().getNamespace(),
                 why);
-        return delete(pod);
+        return gracePeriod.isEmpty() ? delete(pod) : delete(pod, () -> api.deleteWithin(pod, gracePeriod.get()));
     }
 
     /** If the operator stops between the two, the StatefulSet controller creates the claim for the pod that waits. */
     private List<ApplyFailure> replaceVolume(PersistentVolumeClaim claim, Pod pod) {
         List<ApplyFailure> failures = delete(claim);
-        return failures.isEmpty() ? replace(pod, "the host of its volume is gone") : failures;
+        return failures.isEmpty() ? replace(pod, "the host of its volume is gone", Optional.empty()) : failures;
     }
 
     private List<ApplyFailure> untrack(PersistentVolumeClaim claim) {

@@ -141,6 +141,21 @@ public record NodeCondition(State state, String message) {
                         .isPresent();
     }
 
+    /** Whether the container that runs now has been ready, or has opened its HTTP port. */
+    public static boolean hasEndedItsStart(Pod pod, ElasticsearchFacts facts) {
+        boolean isFirstRun = elasticsearchStatus(pod)
+                .map(ContainerStatus::getRestartCount)
+                .filter(restarts -> restarts > 0)
+                .isEmpty();
+        return isTrue("Ready", pod)
+                || (isFirstRun && hasBeenReady(pod))
+                || elasticsearch(pod)
+                        .map(ContainerState::getRunning)
+                        .filter(running -> wasReady(pod, running))
+                        .isPresent()
+                || facts.ownAnswerOf(pod).filter(OwnAnswer::hasOpenPort).isPresent();
+    }
+
     /** When the status of a condition of the pod last changed. */
     public static Optional<Instant> changed(String condition, Pod pod) {
         return conditions(pod).stream()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The elasticsearch.yml of a pool: the entries of the user, then those of the operator, which the user cannot set. */
+/** The elasticsearch.yml of a pool: defaults, the entries of the user, then those of the operator, which the user cannot set. */
 public final class ElasticsearchYml {
 
     private ElasticsearchYml() {}
@@ -19,6 +19,8 @@ public final class ElasticsearchYml {
     /** The entries of the file, with dots in their names. */
     static Map<String, Object> settings(ElasticCluster cluster, NodePool pool) {
         TreeMap<String, Object> settings = new TreeMap<>();
+        // By default, a node notices only after up to two minutes that it cannot write to its volume.
+        settings.put("monitor.fs.health.refresh_interval", "30s");
         settings.putAll(YmlSettings.flatten(cluster.getSpec().config()));
         settings.putAll(YmlSettings.flatten(pool.config()));
         HostAttribute.addTo(settings, pool);

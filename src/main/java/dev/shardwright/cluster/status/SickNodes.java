@@ -1,13 +1,116 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.NodeProcess;
+import dev.shardwright.cluster.observation.OwnAnswer;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.problems.SickNodeRule;
+import dev.shardwright.cluster.plan.problems.SickNodeRule.Fault;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.kubernetes.Names;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes that run, but serve nothing. */
+/** Nodes that run, but serve nothing: what each has answered at its own address, and the command that ends this. */
 final class SickNodes {
+    private static final String PAGE = ". See docs/runbooks/NodesMissing.md";
 
     private SickNodes() {}
 
     static Stream<Finding> of(ReconcileResult report) {
-        return Stream.empty();
+        List<NodePlan> running = report.plan().nodes().stream()
+                .filter(node -> node.view().pod().flatMap(NodeProcess::of).isPresent())
+                .toList();
+        List<Finding> faults =
+                running.stream().flatMap(node -> fault(node, report).stream()).toList();
+        return faults.isEmpty()
+                ? running.stream().flatMap(node -> blockedRestart(node, report).stream())
+                : faults.stream();
+    }
+
+    private static Optional<Finding> fault(NodePlan node, ReconcileResult report) {
+        Pod pod = node.view().pod().orElseThrow();
+        Optional<OwnAnswer> answer = report.seen().elasticsearch().ownAnswerOf(pod);
+        if (answer.isEmpty()) {
+            return stored(node, report);
+        }
+        return SickNodeRule.fault(pod, report.seen().elasticsearch(), report.now())
+                .filter(fault -> SickNodeRule.isCertain(fault, answer.get())
+                        || report.wasFound(StatusCheck.SickNode, node.node()))
+                .map(fault -> Finding.now(
+                        ConditionReason.NodeUnhealthy,
+                        node.node(),
+                        node.node() + " " + answer.get().text() + ". " + advice(fault, node, report) + PAGE));
+    }
+
+    /** After a restart of the operator, a finding stays until the node was asked again. */
+    private static Optional<Finding> stored(NodePlan node, ReconcileResult report) {
+        if (node.view().member().isPresent() || !report.wasFound(StatusCheck.SickNode, node.node())) {
+            return Optional.empty();
+        }
+        return report.cluster().getStatus().findings().stream()
+                .filter(found -> StatusCheck.SickNode.name().equals(found.check())
+                        && node.node().equals(found.subject()))
+                .findFirst()
+                .map(found -> Finding.now(ConditionReason.NodeUnhealthy, node.node(), found.message()));
+    }
+
+    private static String advice(Fault fault, NodePlan node, ReconcileResult report) {
+        String soon = " --grace-period=" + SickNodeRule.GRACE_PERIOD_OF_HANG.toSeconds();
+        return switch (fault) {
+            case VOLUME_FULL ->
+                "A restart does not help: raise spec.nodePools[" + node.pool() + "].storage.size. Delete no files";
+            case VOLUME_FAILS ->
+                "A volume can turn read-only after an outage of its storage, and a new pod mounts it again. "
+                        + restart(node, "", report);
+            case HANGS -> "It hangs, and serves nothing. " + restart(node, soon, report);
+            case MAY_HANG ->
+                "The probe of its pod does not notice a hang. If the node answers your applications, check the network"
+                        + " of the operator. Otherwise it hangs. " + restart(node, soon, report);
+        };
+    }
+
+    /**
+     * A restart that waits for a cluster which does not come back by itself. If a majority may be lost, a restart would end
+     * the last searches. In an upgrade, it would change the order of the nodes.
+     */
+    private static Optional<Finding> blockedRestart(NodePlan node, ReconcileResult report) {
+        Instant since = report.unattendedSince().get(Finding.CLUSTER);
+        boolean isBlocked = node.view().restart().isPresent()
+                && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown))
+                && node.state() == NodeCondition.State.Joining;
+        if (!isBlocked
+                || since == null
+                || report.answers()
+                || report.doubt().isPresent()
+                || report.seen().versions().size() > 1) {
+            return Optional.empty();
+        }
+        boolean wasFound = report.wasFound(StatusCheck.SickNode, node.node())
+                || report.wasFound(StatusCheck.UnexplainedOutage, Finding.CLUSTER);
+        return node.view()
+                .pod()
+                .flatMap(report.seen().elasticsearch()::ownAnswerOf)
+                .filter(OwnAnswer::hasOpenPort)
+                .map(answer -> new Finding(
+                        ConditionReason.NodeUnhealthy,
+                        node.node(),
+                        wasFound ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
+                        node.node() + " is not ready, and " + answer.text()
+                                + ". Without an answer of a master, the operator does not restart it. "
+                                + restart(node, "", report) + ". See docs/no-master.md"));
+    }
+
+    private static String restart(NodePlan node, String options, ReconcileResult report) {
+        if (report.seen().deletedClaim(node.node()).isPresent()) {
+            return "Do not delete the pod: its claim " + Names.claim(node.node())
+                    + " is being deleted, so its volume would be deleted too";
+        }
+        return "Restart it with `kubectl -n " + report.cluster().getMetadata().getNamespace() + " delete pod "
+                + node.node() + options + "`. This is safe: its volume is kept";
     }
 }

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,13 @@ public final class ClientKubernetesApi implements KubernetesApi {
     @Override
     public <T extends HasMetadata> Optional<T> read(T like) {
         return Optional.ofNullable(client.resource(like).get());
+    }
+
+    @Override
+    public void deleteWithin(Pod pod, Duration gracePeriod) {
+        // The client's interface for a locked version has no grace period, but its implementation has.
+        var locked = (Resource<?>) client.resource(pod).lockResourceVersion(pod.getMetadata().getResourceVersion());
+        locked.withGracePeriod(gracePeriod.toSeconds()).delete();
     }
 
     @Override

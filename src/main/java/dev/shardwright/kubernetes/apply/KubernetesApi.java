@@ -3,6 +3,7 @@ package dev.shardwright.kubernetes.apply;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,11 @@ public interface KubernetesApi {
 
     /** Deletes exactly this version of the object: its resourceVersion is a precondition. */
     void delete(HasMetadata object);
+
+    /** Deletes exactly this version of a pod, with another grace period than its own where that is supported. */
+    default void deleteWithin(Pod pod, Duration gracePeriod) {
+        delete(pod);
+    }
 
     /** Sets the labels by which the caches find an object. Sends no request if the object has them. */
     default void restoreLabels(HasMetadata object, Map<String, String> labels) {

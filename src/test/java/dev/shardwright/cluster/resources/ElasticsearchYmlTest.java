@@ -25,6 +25,7 @@ class ElasticsearchYmlTest {
         assertThat(yml(Fixtures.cluster(), "data")).isEqualTo("""
                 "cluster.name": "es"
                 "http.port": 9200
+                "monitor.fs.health.refresh_interval": "30s"
                 "network.host": "0.0.0.0"
                 "network.publish_host": "${POD_IP}"
                 "node.attr.k8s_node_name": "${SHARDWRIGHT_HOST}"
@@ -59,6 +60,7 @@ class ElasticsearchYmlTest {
                 "cluster.name": "es"
                 "cluster.routing.allocation.awareness.attributes": "zone"
                 "http.port": 9200
+                "monitor.fs.health.refresh_interval": "30s"
                 "network.host": "0.0.0.0"
                 "network.publish_host": "${POD_IP}"
                 "node.attr.shardwright_node": "${POD_NAME}"

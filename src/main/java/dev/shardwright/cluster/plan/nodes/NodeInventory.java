@@ -14,6 +14,7 @@ import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.RestartReason;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
 import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.cluster.resources.ChangedField;
@@ -255,6 +256,7 @@ public final class NodeInventory {
         return switch (intent) {
             case Restart ->
                 StuckPods.check(pod.orElseThrow(), names, hasFreshFacts ? names : Optional.empty(), now)
+                        || SickNodeRule.servesNothing(pod.orElseThrow(), seen.elasticsearch(), now)
                         || VersionBarrier.needsUpgradeToJoin(
                                 pod.orElseThrow(), cluster.getSpec().version(), seen, now);
             // The node was never a member, according to its volume claim, its pod and Elasticsearch.

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A step of the plan that is not the apply of a desired object. */
 public sealed interface KubernetesAction {
@@ -29,7 +31,12 @@ public sealed interface KubernetesAction {
     record ChangeMetadata(HasMetadata object, SpecMetadata.Change change) implements KubernetesAction {}
 
     /** Deletes exactly this pod (its resourceVersion must match). Its StatefulSet, if any, creates it again. */
-    record ReplacePod(Pod pod, String why) implements KubernetesAction {}
+    record ReplacePod(Pod pod, String why, Optional<Duration> gracePeriod) implements KubernetesAction {
+        /** The pod gets its own grace period. */
+        public ReplacePod(Pod pod, String why) {
+            this(pod, why, Optional.empty());
+        }
+    }
 
     /** Deletes exactly this claim, whose host is gone, and then its pod. The StatefulSet creates both again. */
     record ReplaceVolume(PersistentVolumeClaim claim, Pod pod) implements KubernetesAction {}

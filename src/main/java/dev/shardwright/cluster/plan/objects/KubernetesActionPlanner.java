@@ -13,6 +13,7 @@ import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.PoolSizes;
 import dev.shardwright.cluster.plan.nodes.SuspensionRule;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
+import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
@@ -43,7 +44,7 @@ public final class KubernetesActionPlanner {
         actions.addAll(withdrawOffer(cluster, s.seen(), s.bootstrap()));
         actions.addAll(mastersThatMissedTheOffer(cluster, s.seen(), s.bootstrap()));
         actions.addAll(lostVolumes(replacements));
-        actions.addAll(restarts(nodes));
+        actions.addAll(restarts(s, nodes));
         actions.addAll(replaceStuckPods(s, nodes));
         actions.addAll(removalsWithoutStatefulSet(s, nodes));
         actions.addAll(emptyStatefulSets(cluster, s.seen()));
@@ -108,12 +109,12 @@ public final class KubernetesActionPlanner {
                 .toList();
     }
 
-    private static List<KubernetesAction> restarts(List<NodePlan> nodes) {
+    private static List<KubernetesAction> restarts(PlanContext s, List<NodePlan> nodes) {
         return nodes.stream()
                 .filter(n -> n.intent() == Intent.Restart && n.blockedBy().isEmpty())
                 .filter(n -> n.state() != NodeCondition.State.Leaving)
                 .flatMap(n ->
-                        n.view().pod().<KubernetesAction>map(p -> new KubernetesAction.ReplacePod(p, why(n))).stream())
+                        n.view().pod().<KubernetesAction>map(p -> new KubernetesAction.ReplacePod(p, why(n), SickNodeRule.gracePeriod(p, s.seen().elasticsearch(), s.now()))).stream())
                 .toList();
     }
 
@@ -155,7 +156,7 @@ public final class KubernetesActionPlanner {
 
     private static String why(NodePlan node) {
         RestartReason reason = node.view().restart().orElseThrow();
-        return node.view().idle() && reason == RestartReason.SpecChanged
+        return node.view().idle() && !NodeCondition.hasBeenReady(node.view().pod().orElseThrow()) && reason == RestartReason.SpecChanged
                 ? "it could not start with the earlier spec"
                 : reason.cause();
     }

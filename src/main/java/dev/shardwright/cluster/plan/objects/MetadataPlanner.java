@@ -30,7 +30,7 @@ public final class MetadataPlanner {
 
     private static Stream<HasMetadata> object(KubernetesAction action) {
         return switch (action) {
-            case KubernetesAction.ReplacePod(var pod, var why) -> Stream.of(pod);
+            case KubernetesAction.ReplacePod replace -> Stream.of(replace.pod());
             case KubernetesAction.UpdateClaim(var before, var desired) -> Stream.of(before);
             case KubernetesAction.UntrackClaim(var claim) -> Stream.of(claim);
             case KubernetesAction.ChangeAttributesClass(var claim, var name) -> Stream.of(claim);

@@ -38,6 +38,13 @@ public final class SickNodeRule {
                 .isPresent();
     }
 
+    /** The time that a node gets to stop; empty for the grace period of its pod. */
+    public static Optional<Duration> gracePeriod(Pod pod, ElasticsearchFacts facts, Instant now) {
+        return fault(pod, facts, now).equals(Optional.of(Fault.HANGS))
+                ? Optional.of(GRACE_PERIOD_OF_HANG)
+                : Optional.empty();
+    }
+
     /** Whether the fault is more than a short interruption. A node names its volume only after 30 seconds. */
     public static boolean isCertain(Fault fault, OwnAnswer answer) {
         return fault == Fault.VOLUME_FAILS || fault == Fault.VOLUME_FULL || answer.lasts();
@@ -61,7 +68,7 @@ public final class SickNodeRule {
                         ? Optional.of(probeFails || masterLacksIt ? Fault.HANGS : Fault.MAY_HANG)
                         : Optional.empty();
             case UNREACHABLE ->
-                probeFails && masterLacksIt && NodeCondition.hasBeenReady(pod)
+                probeFails && masterLacksIt && NodeCondition.hasEndedItsStart(pod, facts)
                         ? Optional.of(Fault.HANGS)
                         : Optional.empty();
             case CLOSED, ANSWERS, NO_MASTER -> Optional.empty();

@@ -342,10 +342,10 @@ public final class TrialPlanner {
         return record.withStarted(runningRevisions());
     }
 
-    /** Whether a node runs with a template that differs only in this field. */
+    /** Whether a node has joined with a template that differs only in this field. */
     private boolean onlyRestartIsTriggered() {
         return nodes.stream()
-                .filter(node -> node.condition().state() == NodeCondition.State.Member)
+                .filter(node -> node.pod().filter(NodeCondition::hasBeenReady).isPresent() && !node.fails())
                 .map(NodeView::changes)
                 .anyMatch(changes ->
                         changes.size() == 1 && changes.getFirst().path().equals(RESTART_TRIGGER));

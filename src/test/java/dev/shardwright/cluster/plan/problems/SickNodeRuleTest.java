@@ -1,0 +1,103 @@
+package dev.shardwright.cluster.plan.problems;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static dev.shardwright.cluster.SickScene.NODE;
+import static dev.shardwright.cluster.SickScene.alone;
+import static dev.shardwright.cluster.SickScene.answering;
+import static dev.shardwright.cluster.SickScene.dropped;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
+import dev.shardwright.cluster.observation.OwnAnswer;
+import dev.shardwright.cluster.plan.objects.KubernetesAction.ReplacePod;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.elasticsearch.cluster.NodeHealth.State;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SickNodeRuleTest {
+    @ParameterizedTest
+    @EnumSource(names = {"VOLUME_FAILS", "VOLUME_FULL", "SILENT"})
+    void nodeThatServesNothingRestartsWithoutAMasterButOnlyOnRequest(State state) {
+        Scene scene = answering(alone(FailureKind.NO_MASTER), state, 50);
+
+        assertThat(scene.replaced()).isEmpty();
+        assertThat(scene.changed().replaced()).containsExactly(NODE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLOSED", "UNREACHABLE", "ANSWERS", "NO_MASTER"})
+    void otherAnswersProveNothing(State state) {
+        assertWaits(answering(alone(FailureKind.TIMED_OUT), state, 600));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void failedPollProvesNothing(FailureKind failure) {
+        assertWaits(alone(failure));
+    }
+
+    @Test
+    void shortSilenceProvesNothing() {
+        assertWaits(answering(alone(FailureKind.TIMED_OUT), State.SILENT, 30));
+    }
+
+    @Test
+    void oldAnswerProvesNothing() {
+        var old = new OwnAnswer(new NodeHealth(State.VOLUME_FAILS), NOW.minusSeconds(300), NOW.minusSeconds(90));
+
+        assertWaits(answering(alone(FailureKind.NO_MASTER), old));
+    }
+
+    @Test
+    void answerOfAnEarlierContainerProvesNothing() {
+        assertWaits(answering(alone(FailureKind.NO_MASTER), State.VOLUME_FAILS, 50)
+                .pod(NODE, pod -> pod.runningSince(NOW.toString())));
+    }
+
+    @Test
+    void silentNodeWithAReadyPodRestartsOnlyIfTheMasterLacksIt() {
+        Scene unknown = alone(FailureKind.TIMED_OUT).pod(NODE, pod -> pod.ready().probedByPort());
+        Scene dropped = dropped().pod(NODE, pod -> pod.ready().probedByPort());
+
+        assertWaits(answering(unknown, State.SILENT, 600));
+        assertThat(answering(dropped, State.SILENT, 50).changed().replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void nodeThatTheMasterListsMayServe() {
+        Scene listed = Scene.running("all 3 master,data").pod(NODE, SickScene::noLongerReady);
+
+        assertThat(answering(listed, State.SILENT, 600).changed().node(NODE).view().idle())
+                .isFalse();
+    }
+
+    @Test
+    void deletedClaimStillHoldsTheRestart() {
+        Scene scene = alone(FailureKind.NO_MASTER).world(world -> world.deleteClaim(NODE));
+
+        assertThat(answering(scene, State.VOLUME_FAILS, 50).blockedBy(NODE)).contains(NodeRule.DataWouldBeLost);
+    }
+
+    @Test
+    void onlyANodeThatHangsGetsLessTimeToStop() {
+        assertThat(deletion(State.SILENT).gracePeriod()).contains(SickNodeRule.GRACE_PERIOD_OF_HANG);
+        assertThat(deletion(State.VOLUME_FAILS).gracePeriod()).isEmpty();
+    }
+
+    private static ReplacePod deletion(State state) {
+        return answering(dropped(), state, 50).changed().plan().actions().stream()
+                .filter(ReplacePod.class::isInstance)
+                .map(ReplacePod.class::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertWaits(Scene scene) {
+        assertThat(scene.changed().blockedBy(NODE)).contains(NodeRule.ClusterStateUnknown);
+    }
+}
