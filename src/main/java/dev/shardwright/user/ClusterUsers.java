@@ -52,6 +52,9 @@ final class ClusterUsers implements AutoCloseable {
     /** After this time a round ends, so that many new keys do not delay the end of another user's access. */
     private static final Duration LONGEST_ROUND = Duration.ofSeconds(20);
 
+    /** If no scan has listed the API keys for this time, the index that has them may be lost. */
+    private static final Duration WITHOUT_SCAN = Duration.ofSeconds(90);
+
     private final ResourceID id;
     private final Dependencies around;
     private final SecretLookup secrets;
@@ -66,6 +69,7 @@ final class ClusterUsers implements AutoCloseable {
     private KeyReport keyReport;
     private Optional<SecurityApi> api = Optional.empty();
     private Instant usersAdded = Instant.MIN;
+    private Instant keysChecked = Instant.MIN;
 
     /** The user at which the next round begins, if this one ran out of time. */
     private int resume;
@@ -244,6 +248,9 @@ final class ClusterUsers implements AutoCloseable {
             }
             if (store.exists() && !AwaitedData.isRecovering(cluster)) {
                 sweep.run(connection, cluster, accounts).ifPresent(scan -> swept(scan, unsaved.isEmpty()));
+                if (now().isAfter(keysChecked.plus(WITHOUT_SCAN))) {
+                    recheckKeysExcept(Set.of());
+                }
                 reportKeys();
             }
             results.forEach(result -> write(result.user(), result.report()));
@@ -347,6 +354,7 @@ final class ClusterUsers implements AutoCloseable {
 
         /** Somebody may have invalidated a key. The nodes are asked about it again. */
         private void recheckKeysExcept(Set<String> valid) {
+            keysChecked = now();
             admitted.stream()
                     .filter(user -> account(user)
                             .key()

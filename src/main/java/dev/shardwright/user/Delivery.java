@@ -221,6 +221,11 @@ final class Delivery {
     }
 
     private Optional<UserFinding> roleProblem() {
+        if (context.roles().areUnreadable(account.roles())) {
+            return Optional.of(noAnswer("Elasticsearch cannot read its roles, so it may refuse the application. See"
+                    + " whether the ElasticCluster has a red index .security-7: "
+                    + context.roles().failure().orElseThrow()));
+        }
         if (!roles.covers(account.roles())) {
             return Optional.of(noAnswer("It is not known yet whether the roles exist"
                     + context.roles().failure().map(why -> ": " + why).orElse("")));

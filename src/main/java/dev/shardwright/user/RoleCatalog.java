@@ -27,12 +27,16 @@ final class RoleCatalog {
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final Duration EXPECTING = Duration.ofSeconds(2);
 
+    /** For this time, a failure can come from the restart of a node. */
+    private static final Duration SHORT_FAILURE = Duration.ofSeconds(50);
+
     private final Map<String, Instant> missingSince = new HashMap<>();
     private KnownRoles known = new KnownRoles(Optional.empty(), Set.of(), Map.of());
     private Optional<String> file = Optional.empty();
     private Map<String, Optional<RoleState>> states = Map.of();
     private Optional<String> failure = Optional.empty();
     private Instant asked = Instant.MIN;
+    private Instant failingSince = Instant.MIN;
 
     KnownRoles known() {
         return known;
@@ -41,6 +45,13 @@ final class RoleCatalog {
     /** Why Elasticsearch has not listed its roles. */
     Optional<String> failure() {
         return failure;
+    }
+
+    /** Whether one of these roles is not in the file, and Elasticsearch has failed to list its roles for some time. */
+    boolean areUnreadable(List<String> roles) {
+        return failure.isPresent()
+                && asked.isAfter(failingSince.plus(SHORT_FAILURE))
+                && !roles.stream().allMatch(known::isInFile);
     }
 
     /** Whether one of these roles has been missing for longer than another resource needs to create it. */
@@ -98,7 +109,10 @@ final class RoleCatalog {
                     known = new KnownRoles(known.inFile(), known.dropped(), answers);
                     failure = Optional.empty();
                 }
-                case Reply.Failure<Map<String, Role>> failed -> failure = Optional.of(failed.message());
+                case Reply.Failure<Map<String, Role>> failed -> {
+                    failingSince = failure.isEmpty() ? now : failingSince;
+                    failure = Optional.of(failed.message());
+                }
             }
         }
         List<String> missing = known.missing(used);
