@@ -11,6 +11,7 @@ import java.util.Set;
 /**
  * Parses shard locations: one line per shard, the primary first, such as {@code "logs/0: es-data-0 es-data-1"}. A copy
  * is a node name, {@code a>b} (relocating from a to b), {@code ~a} (recovering on a), {@code -} (unassigned),
+ * {@code x} (unassigned, and refused by the master),
  * {@code !a} (unassigned after it has failed on a), or {@code <a} (unassigned since a had it).
  */
 public final class Shards {
@@ -33,11 +34,12 @@ public final class Shards {
 
     private static ShardCopy copy(String index, int shard, boolean primary, String place) {
         Optional<Long> size = Optional.of(SIZE);
-        if (place.matches("-|[!<].+")) {
+        if (place.matches("[-x]|[!<].+")) {
             History history = new History(
                     place.startsWith("!") ? Set.of(place.substring(1)) : Set.of(),
                     place.startsWith("<") ? Optional.of(place.substring(1)) : Optional.empty(),
-                    place.startsWith("!") ? Optional.of(Fixtures.NOW.minusSeconds(60)) : Optional.empty());
+                    place.startsWith("!") ? Optional.of(Fixtures.NOW.minusSeconds(60)) : Optional.empty(),
+                    place.equals("x"));
             return new ShardCopy(
                     index,
                     shard,

@@ -11,8 +11,8 @@ import dev.shardwright.elasticsearch.target.Target;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The explanation for a shard copy that has failed begins with its error. */
@@ -29,19 +29,36 @@ class FailedShardTest {
         }
     }
 
-    @Test
-    void damagedCopy() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "org.elasticsearch.indices.recovery.RecoveryFailedException: [w][0]: Recovery failed on {es-0}{Zx}{a=b}"
+                        + "\\n\\tat a.B.c(B.java:1)\\nCaused by: a.TranslogCorruptedException: translog is corrupted",
+                "RecoveryFailedException[[w][0]: Recovery failed on {es-0}{Zx}{a=b}]; nested:"
+                        + " IndexShardRecoveryException[failed recovery]; nested:"
+                        + " TranslogCorruptedException[translog is corrupted]; "
+            })
+    void damagedTranslog(String error) throws Exception {
         assertThat(explain("""
-                {"index": "w", "shard": 0, "can_allocate": "no_valid_shard_copy", "unassigned_info": {"details": "node_left [a]"},
-                 "node_allocation_decisions": [{"store": {"store_exception": {"reason": "checksum failed"}}}]}""")).startsWith("w[0] has no usable copy: checksum failed. ");
+                {"index": "w", "shard": 0, "can_allocate": "no",
+                 "unassigned_info": {"details": "failed shard on node [Zx]: failed recovery, failure %s"},
+                 "node_allocation_decisions": [{"node_name": "es-0", "store": {"in_sync": true},
+                   "deciders": [{"decider": "max_retry", "decision": "NO", "explanation": "5 attempts"}]}]}""".formatted(error)))
+                .isEqualTo("w[0] is damaged on es-0: translog is corrupted");
     }
 
-    @Test
-    void nodeThatHasLeftIsNotAnError() throws Exception {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "found": false   | no node in the cluster has a copy of w[0]
+            "in_sync": false | w[0] has only an outdated copy, on es-1
+            "in_sync": true, "store_exception": {"type": "corrupt_index_exception", "reason": "checksum failed"} | w[0] is damaged on es-1: checksum failed
+            "in_sync": true, "store_exception": {"type": "access_denied_exception", "reason": "/data"} | w[0] cannot be opened on es-1: /data
+            """)
+    void primaryWithoutValidCopy(String store, String text) throws Exception {
         assertThat(explain("""
-                {"index": "w", "shard": 0, "can_allocate": "no_valid_shard_copy", "allocate_explanation": "No copy is left.",
-                 "unassigned_info": {"details": "node_left [a]"}}"""))
-                .isEqualTo("Elasticsearch does not allocate w[0] (no_valid_shard_copy): No copy is left");
+                {"index": "w", "shard": 0, "can_allocate": "no_valid_shard_copy", "unassigned_info": {"details": "node_left [a]"},
+                 "node_allocation_decisions": [{"node_name": "es-0"}, {"node_name": "es-1", "store": {%s}}]}""".formatted(store)))
+                .isEqualTo(text);
     }
 
     private static String explain(String answer) throws Exception {

@@ -123,8 +123,8 @@ public final class ClusterReadings {
                     FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
         setups.update(api, view.orElseThrow().value.nodes(), clock.instant());
-        details.ifPresent(read ->
-                waitingShard.update(api, read, health.orElseThrow().value.numberOfDataNodes()));
+        waitingShard.update(
+                api, health.orElseThrow().value, processes(view.orElseThrow().value), details, clock.instant());
         return Optional.empty();
     }
 
@@ -228,9 +228,6 @@ public final class ClusterReadings {
     private void use(Read<ClusterHealth> read) {
         if (health.isEmpty() || changed(health.get().value, read.value)) {
             due.add(Part.VIEW);
-        }
-        if (health.filter(last -> last.value.status() != read.value.status()).isPresent()) {
-            waitingShard.forget();
         }
         health = Optional.of(read);
     }

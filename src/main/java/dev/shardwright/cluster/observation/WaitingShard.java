@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.time.Duration;
@@ -13,70 +14,112 @@ import java.util.Set;
 
 /**
  * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked at once about a missing
- * primary shard, a failed copy or a drain that stands still, about another copy after it has waited for a minute, and then
- * once a minute. Not thread-safe.
+ * primary shard. During a change, it is also asked at once about a failed copy or a drain that stands still. Other copies
+ * usually start by themselves, so they first get some time. Not thread-safe.
  */
 final class WaitingShard {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration SOON = Duration.ofSeconds(15);
 
     private Optional<ShardCopy> waiting = Optional.empty();
     private Optional<AllocationExplanation> explanation = Optional.empty();
     private Instant due = Instant.MIN;
-    private int lastDataNodes;
+    private Optional<Situation> situation = Optional.empty();
+
+    /** The number of unassigned copies when Elasticsearch last refused the waiting one; otherwise zero. */
+    private int refusedAmong;
+
+    /** An explanation is outdated when one of these changes. */
+    private record Situation(ClusterHealth.Status status, Set<String> processes) {}
 
     Optional<AllocationExplanation> explanation() {
         return explanation;
     }
 
-    /** Call it after each reading of the shards. A request that fails does not fail the poll. */
-    void update(ElasticsearchApi api, Details details, int dataNodes) {
-        Optional<ShardCopy> copy = choose(details, dataNodes);
-        if (!copy.equals(waiting) || dataNodes != lastDataNodes) {
-            lastDataNodes = dataNodes;
-            waiting = copy;
-            explanation = Optional.empty();
-            boolean isUrgent = copy.filter(c -> c.primary() || c.node().isPresent() || hasFailed(c))
-                    .isPresent();
-            due = isUrgent ? details.at() : details.at().plus(INTERVAL);
+    /**
+     * Call it after each poll. A request that fails does not fail the poll.
+     *
+     * @param processes the ephemeral IDs of the nodes
+     */
+    void update(
+            ElasticsearchApi api, ClusterHealth health, Set<String> processes, Optional<Details> details, Instant now) {
+        boolean isRed = health.status() == ClusterHealth.Status.RED;
+        // After a start of the operator, the status must not lose an explanation that it has.
+        boolean atOnce = isRed || situation.isEmpty();
+        Optional<Situation> current = Optional.of(new Situation(health.status(), processes));
+        if (!current.equals(situation)) {
+            situation = current;
+            waitFor(Optional.empty());
+            due = atOnce ? now : now.plus(SOON);
         }
-        if (copy.isPresent() && !details.at().isBefore(due)) {
-            due = details.at().plus(INTERVAL);
-            api.explain(copy.get())
+        if (details.isPresent()) {
+            if (waitFor(choose(details.get().table(), details.get().settings().draining(), health))) {
+                boolean isUrgent =
+                        waiting.filter(c -> c.node().isPresent() || hasFailed(c)).isPresent();
+                due = atOnce || isUrgent ? now : now.plus(INTERVAL);
+            }
+        } else if (health.unassignedShards() == 0 || (!isRed && health.numberOfNodes() == 1)) {
+            waitFor(Optional.empty());
+            return;
+        }
+        if (now.isBefore(due)) {
+            return;
+        }
+        due = now.plus(isRed ? SOON : INTERVAL);
+        // The routing table can be large, and a cluster can stay yellow for months.
+        if (details.isEmpty() && refusedAmong != health.unassignedShards()) {
+            api.state()
                     .asOptional()
-                    .filter(next -> explanation.filter(next::hasCauseOf).isEmpty())
-                    .ifPresent(next -> explanation = Optional.of(next));
+                    .ifPresent(state -> waitFor(choose(new ShardTable(state.shards()), Set.of(), health)));
         }
+        waiting.ifPresent(copy -> explain(api, copy, health));
     }
 
-    /** The health has changed, so the explanation may be outdated. */
-    void forget() {
-        waiting = Optional.empty();
+    /** Returns whether it is another copy than before. */
+    private boolean waitFor(Optional<ShardCopy> copy) {
+        if (copy.equals(waiting)) {
+            return false;
+        }
+        waiting = copy;
         explanation = Optional.empty();
+        refusedAmong = 0;
+        return true;
+    }
+
+    private void explain(ElasticsearchApi api, ShardCopy copy, ClusterHealth health) {
+        Optional<AllocationExplanation> answer = api.explain(copy).asOptional();
+        refusedAmong = answer.filter(AllocationExplanation::isRefused).isPresent() ? health.unassignedShards() : 0;
+        if (answer.isPresent() && explanation.filter(answer.get()::hasCauseOf).isEmpty()) {
+            explanation = answer;
+        }
     }
 
     /** A missing primary shard, else a copy of a drain that stands still, else a replica for which there are enough nodes. */
-    private static Optional<ShardCopy> choose(Details details, int dataNodes) {
-        Set<String> draining = details.settings().draining();
+    private static Optional<ShardCopy> choose(ShardTable table, Set<String> draining, ClusterHealth health) {
         List<ShardCopy> leaving = draining.isEmpty()
                 ? List.of()
-                : details.shards().stream()
+                : table.all().stream()
                         .filter(copy -> copy.node().filter(draining::contains).isPresent())
                         .toList();
-        List<ShardCopy> unassigned = details.table().notStarted().stream()
+        List<ShardCopy> unassigned = table.notStarted().stream()
                 .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
                 .toList();
+        Comparator<ShardCopy> refusedFirst =
+                Comparator.comparing(copy -> !copy.history().refused());
         Comparator<ShardCopy> failedFirst = Comparator.comparing(copy -> !hasFailed(copy));
-        Comparator<ShardCopy> placeableFirst = Comparator.comparing(
-                copy -> Optional.ofNullable(details.indices().get(copy.index()))
-                        .filter(index -> index.replicas() >= dataNodes)
-                        .isPresent());
+        Comparator<ShardCopy> placeableFirst =
+                Comparator.comparing(copy -> table.replicas(copy.index()) >= health.numberOfDataNodes());
         Optional<ShardCopy> chosen =
-                unassigned.stream().filter(ShardCopy::primary).findFirst();
-        if (chosen.isEmpty() && leaving.stream().noneMatch(ShardCopy::isMoving)) {
+                unassigned.stream().filter(ShardCopy::primary).min(refusedFirst.thenComparing(failedFirst));
+        // In a red cluster, the explanation of another copy would pass for the cause.
+        boolean isRed = health.status() == ClusterHealth.Status.RED;
+        if (chosen.isEmpty() && !isRed && leaving.stream().noneMatch(ShardCopy::isMoving)) {
             chosen = leaving.stream().findFirst();
         }
-        if (chosen.isEmpty() && dataNodes > 1) {
-            chosen = unassigned.stream().min(failedFirst.thenComparing(placeableFirst));
+        if (chosen.isEmpty() && !isRed && health.numberOfNodes() > 1) {
+            chosen = unassigned.stream()
+                    .filter(copy -> table.others(copy).anyMatch(ShardCopy::isActive))
+                    .min(failedFirst.thenComparing(placeableFirst));
         }
         return chosen.map(copy -> new ShardCopy(
                 copy.index(),

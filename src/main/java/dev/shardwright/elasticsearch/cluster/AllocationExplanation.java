@@ -1,8 +1,11 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -14,9 +17,17 @@ import java.util.stream.Collectors;
  * @param summary the result as a sentence; may be empty
  * @param refusals what the deciders that refuse a node say, by their names, such as enable, filter or disk_threshold
  * @param failure the error with which the copy has failed on a node; may be empty
+ * @param stored the best files that a node has of a primary shard
+ * @param since when the copy became unassigned, by the clock of the elected master
  */
 public record AllocationExplanation(
-        String shard, String decision, String summary, Map<String, String> refusals, String failure) {
+        String shard,
+        String decision,
+        String summary,
+        Map<String, String> refusals,
+        String failure,
+        Optional<StoredCopy> stored,
+        Optional<Instant> since) {
     /** This decider refuses each node that has another copy of the shard. */
     private static final String SAME_SHARD = "same_shard";
 
@@ -29,6 +40,14 @@ public record AllocationExplanation(
 
     public AllocationExplanation {
         refusals = Collections.unmodifiableMap(new TreeMap<>(refusals));
+    }
+
+    /** @param inSync whether it has received all confirmed writes */
+    public record StoredCopy(String node, boolean inSync, boolean damaged) {}
+
+    public AllocationExplanation(
+            String shard, String decision, String summary, Map<String, String> refusals, String failure) {
+        this(shard, decision, summary, refusals, failure, Optional.empty(), Optional.empty());
     }
 
     /** The explanation for a copy that has not failed. */
@@ -44,6 +63,27 @@ public record AllocationExplanation(
     /** Whether a node may take the copy, now or after other recoveries. Other nodes can still be refused. */
     public boolean hasPlace() {
         return isThrottled() || decision.equals("yes");
+    }
+
+    /** Whether waiting does not help. All other decisions mean that Elasticsearch is still at work. */
+    public boolean isRefused() {
+        return decision.equals("no") || hasNoValidCopy();
+    }
+
+    public boolean hasNoValidCopy() {
+        return decision.equals(NO_COPY);
+    }
+
+    /** The node whose files of the primary shard are corrupt, if Elasticsearch has no others to try. */
+    public Optional<String> damagedOn() {
+        return hasGivenUp() || hasNoValidCopy()
+                ? stored.filter(StoredCopy::damaged).map(StoredCopy::node)
+                : Optional.empty();
+    }
+
+    /** Whether a restore of the shard has failed. Only another restore starts it. */
+    public boolean isOfFailedRestore() {
+        return refusals.containsKey("restore_in_progress");
     }
 
     /** Whether no node may take the copy, and some have an earlier version than the node of its primary. */
@@ -66,17 +106,31 @@ public record AllocationExplanation(
         return shard.equals(other.shard)
                 && decision.equals(other.decision)
                 && failure.isEmpty() == other.failure.isEmpty()
+                && stored.equals(other.stored)
                 && refusals.keySet().equals(other.refusals.keySet());
     }
 
-    /** The cause for messages, and what to do. An earlier error is not the cause while Elasticsearch still tries again. */
+    /** The cause for messages. An earlier error is not the cause while Elasticsearch still tries again. */
     public String text() {
+        if (damagedOn().isPresent()) {
+            return shard + " is damaged on " + damagedOn().get() + ": " + failure;
+        }
+        if (isOfFailedRestore() && !failure.isEmpty()) {
+            return "the restore of " + shard + " has failed: " + failure;
+        }
         if (hasGivenUp()) {
             return shard + " cannot start: " + failure
                     + ". Correct this, then run POST _cluster/reroute?retry_failed=true";
         }
-        if (!failure.isEmpty() && decision.equals(NO_COPY)) {
-            return shard + " has no usable copy: " + failure + ". Correct this, or restore the index from a snapshot";
+        if (hasNoValidCopy()) {
+            return stored.map(copy -> copy.inSync()
+                            ? shard + " cannot be opened on " + copy.node() + ": " + failure
+                            : shard + " has only an outdated copy, on " + copy.node())
+                    .orElse("no node in the cluster has a copy of " + shard);
+        }
+        if (isRefused() && refusals.keySet().equals(Set.of(SAME_SHARD))) {
+            return "each data node already has a copy of " + shard
+                    + ", and one more needs a node. Add a data node, or lower index.number_of_replicas";
         }
         String deciders = refusals.entrySet().stream()
                 .filter(refusal -> !hasObstacle() || !refusal.getKey().equals(SAME_SHARD))

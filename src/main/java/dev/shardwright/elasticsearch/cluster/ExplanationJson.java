@@ -3,7 +3,10 @@ package dev.shardwright.elasticsearch.cluster;
 import dev.shardwright.elasticsearch.answer.JavaError;
 import dev.shardwright.elasticsearch.answer.MalformedAnswerException;
 import dev.shardwright.elasticsearch.answer.PlainText;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation.StoredCopy;
 import dev.shardwright.kubernetes.ShortText;
+import dev.shardwright.kubernetes.Timestamps;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +28,21 @@ record ExplanationJson(
     /** What Elasticsearch writes before the exception of a failed copy. */
     private static final Pattern INTRODUCTION = Pattern.compile("^failed shard on node .*?, failure ");
 
-    record UnassignedInfo(Optional<String> details) {}
+    /** The messages of these exceptions say only where it happened, with the IDs and attributes of nodes. */
+    private static final Pattern WRAPPER = Pattern.compile(
+            "(?m)((?:RecoveryFailed|IndexShardRecovery|RemoteTransport)Exception)[:\\[].*?(?=; nested: |$)");
 
-    record NodeDecision(Optional<List<Decider>> deciders, Optional<Store> store) {}
+    private static final Pattern CORRUPTION =
+            Pattern.compile("(CorruptIndex|TranslogCorrupted|TruncatedTranslog)Exception");
 
-    record Store(Optional<StoreException> storeException) {}
+    record UnassignedInfo(Optional<String> at, Optional<String> details) {}
 
-    record StoreException(Optional<String> reason) {}
+    record NodeDecision(Optional<String> nodeName, Optional<List<Decider>> deciders, Optional<Store> store) {}
+
+    /** @param inSync is absent for a replica, and if the node has no files of the shard */
+    record Store(Optional<Boolean> inSync, Optional<StoreException> storeException) {}
+
+    record StoreException(Optional<String> type, Optional<String> reason) {}
 
     record Decider(String decider, String decision, String explanation) {}
 
@@ -50,7 +61,25 @@ record ExplanationJson(
                 PlainText.of(decision),
                 cut(allocateExplanation.or(() -> moveExplanation).orElse("")),
                 refusals,
-                cut(failure().orElse("")));
+                cut(failure().orElse("")),
+                nodeAllocationDecisions.orElse(List.of()).stream()
+                        .flatMap(node -> storedOn(node).stream())
+                        .min(Comparator.comparing((StoredCopy copy) -> !copy.inSync())
+                                .thenComparing(StoredCopy::node)),
+                unassignedInfo.flatMap(UnassignedInfo::at).flatMap(Timestamps::parse));
+    }
+
+    /** A node finds a damaged translog only when it starts the copy, so its store reports no error. */
+    private Optional<StoredCopy> storedOn(NodeDecision node) {
+        Optional<Boolean> inSync = node.store.flatMap(Store::inSync);
+        Optional<StoreException> error = node.store.flatMap(Store::storeException);
+        if (inSync.isEmpty() && error.isEmpty()) {
+            return Optional.empty();
+        }
+        String details = unassignedInfo.flatMap(UnassignedInfo::details).orElse("");
+        boolean damaged = error.flatMap(StoreException::type).equals(Optional.of("corrupt_index_exception"))
+                || (inSync.orElse(false) && CORRUPTION.matcher(details).find());
+        return node.nodeName.map(name -> new StoredCopy(PlainText.of(name), inSync.orElse(false), damaged));
     }
 
     /** The details can also say only that a node has left. */
@@ -60,6 +89,7 @@ record ExplanationJson(
                 .findFirst();
         return unassignedInfo
                 .flatMap(UnassignedInfo::details)
+                .map(details -> WRAPPER.matcher(details).replaceAll("$1"))
                 .flatMap(details -> JavaError.in(
                         INTRODUCTION.matcher(details).replaceFirst("").lines().toList()))
                 .or(() -> ofStore);

@@ -187,7 +187,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
         return client.ask(Request.post(
                 "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
                         + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders,"
-                        + "unassigned_info.details,node_allocation_decisions.store.store_exception.reason",
+                        + "unassigned_info.at,unassigned_info.details,node_allocation_decisions.node_name,"
+                        + "node_allocation_decisions.store",
                 body.toString(),
                 ExplanationJson.class,
                 ExplanationJson::meaning));

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -40,6 +41,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                     "primary",
                     "node",
                     "relocating_node",
+                    "unassigned_info.allocation_status",
                     "unassigned_info.at",
                     "unassigned_info.failed_nodes",
                     "unassigned_info.last_node")
@@ -95,7 +97,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                         .flatMap(id -> name.apply(id).stream())
                         .collect(Collectors.toUnmodifiableSet()),
                 copy.history().lastNode().flatMap(name),
-                copy.history().failedAt());
+                copy.history().failedAt(),
+                copy.history().refused());
     }
 
     static final class Reader extends JsonDeserializer<PolledShards> {
@@ -108,6 +111,7 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
     /** Each method begins at the first token of its value, and ends at the last one. */
     private static final class Reading {
         private static final String NO_INDICES = "routing_table.indices is missing or has the wrong type";
+        private static final Set<String> REFUSED = Set.of("deciders_no", "no_valid_shard_copy");
         private static final Map<String, State> STATES =
                 Stream.of(State.values()).collect(Collectors.toUnmodifiableMap(State::name, state -> state));
 
@@ -228,7 +232,8 @@ record PolledShards(SortedMap<String, List<ShardCopy>> indices) {
                             .map(JsonNode::asText)
                             .collect(Collectors.toSet()),
                     Optional.ofNullable(info.path("last_node").textValue()),
-                    info.has("failed_nodes") ? time(info.path("at").asText()) : Optional.empty());
+                    info.has("failed_nodes") ? time(info.path("at").asText()) : Optional.empty(),
+                    REFUSED.contains(info.path("allocation_status").asText()));
         }
 
         private static Optional<Instant> time(String text) {

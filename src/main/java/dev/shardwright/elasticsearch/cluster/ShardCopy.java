@@ -43,9 +43,14 @@ public record ShardCopy(
      * @param failedOn the nodes on which it has failed to start
      * @param lastNode the node that had it last. Version 7 does not report it
      * @param failedAt when it has last failed, by the clock of the elected master
+     * @param refused whether the master has found no valid copy, or no node that may take it
      */
-    public record History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt) {
+    public record History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt, boolean refused) {
         public static final History NONE = new History(Set.of(), Optional.empty(), Optional.empty());
+
+        public History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt) {
+            this(failedOn, lastNode, failedAt, false);
+        }
 
         public List<String> nodes() {
             return Stream.concat(failedOn.stream(), lastNode.stream())

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cluster of two nodes with answers that a test sets. {@code SimElasticsearch} cannot be used here: its answers
@@ -66,6 +67,8 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     String masterName = "m-0";
     int activeShards = 1;
     int unassignedShards;
+    ClusterHealth.Status status = ClusterHealth.Status.GREEN;
+    List<ShardCopy> otherShards = List.of();
     List<VotingExclusion> exclusions = List.of();
     Optional<Long> shardSize = Optional.of(77L);
     WriteBlocks writeBlocks = WriteBlocks.NONE;
@@ -88,7 +91,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                 "health",
                 new ClusterHealth(
                         healthName,
-                        ClusterHealth.Status.GREEN,
+                        status,
                         false,
                         nodes.size(),
                         1,
@@ -124,8 +127,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                 "state",
                 new ClusterState(
                         members(),
-                        shardsOn.stream()
-                                .map(node -> shard(node, Optional.empty()))
+                        Stream.concat(shardsOn.stream().map(node -> shard(node, Optional.empty())), otherShards.stream())
                                 .toList(),
                         stateVersion));
     }

@@ -1,0 +1,75 @@
+package dev.shardwright.cluster.observation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Shards;
+import dev.shardwright.cluster.observation.ClusterReadings.Depth;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A copy that is missing is explained, whether or not the operator changes the cluster. */
+class WaitingShardTest {
+    private Instant now = Fixtures.NOW;
+    private final ScriptedElasticsearch fake = new ScriptedElasticsearch(() -> now);
+    private final ClusterReadings readings = new ClusterReadings(() -> now);
+
+    @ParameterizedTest
+    @EnumSource
+    void lostPrimaryComesBeforeCopiesThatWaitForTheirTurn(Depth depth) {
+        poll(depth, 1);
+        lacks(Status.RED, "a/0: d-0 -", "b/0: -", "c/0: ~d-0", "d/0: x");
+        assertThat(poll(depth, 1)).contains("d[0]");
+
+        lacks(Status.RED, "b/0: -", "e/0: x");
+        assertThat(poll(depth, 2)).contains("e[0]");
+        lacks(Status.GREEN);
+        assertThat(poll(depth, 1)).isEmpty();
+    }
+
+    @Test
+    void clusterThatStaysYellowCostsOneTableAndAnExplanationEachMinute() {
+        poll(Depth.BUDGET, 1);
+        lacks(Status.YELLOW, "a/0: ~d-0 -", "b/0: d-0 -");
+        assertThat(poll(Depth.BUDGET, 1)).isEmpty();
+        assertThat(poll(Depth.BUDGET, 2)).contains("b[0]");
+        poll(Depth.BUDGET, 60);
+        assertThat(fake.count("state")).isOne();
+        assertThat(fake.count("explain")).isEqualTo(11);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void firstPollOfANewOperatorHasTheExplanation(Depth depth) {
+        lacks(Status.YELLOW, "b/0: d-0 -");
+        assertThat(poll(depth, 1)).contains("b[0]");
+    }
+
+    @Test
+    void replicasOfASingleNodeCostNoRequest() {
+        fake.nodes = fake.nodes.subList(1, 2);
+        lacks(Status.YELLOW, "b/0: m-0 -");
+        poll(Depth.BUDGET, 12);
+        assertThat(fake.names()).doesNotContain("state", "explain");
+    }
+
+    private void lacks(Status status, String... shards) {
+        fake.status = status;
+        fake.otherShards = Shards.of(shards);
+        fake.unassignedShards = (int)
+                fake.otherShards.stream().filter(copy -> copy.node().isEmpty()).count();
+    }
+
+    private Optional<String> poll(Depth depth, int times) {
+        for (int i = 0; i < times; i++) {
+            now = now.plusSeconds(10);
+            assertThat(readings.read(fake, depth)).isEmpty();
+        }
+        return readings.known().orElseThrow().explanation().map(AllocationExplanation::shard);
+    }
+}
