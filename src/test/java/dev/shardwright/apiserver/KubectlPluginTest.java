@@ -156,6 +156,37 @@ class KubectlPluginTest {
     }
 
     @Test
+    void whySaysEachFindingOnce() {
+        cluster("lost", """
+                recovery: {state: Waiting, message: no bucket. Create it}
+                findings:
+                - {check: Recovery, reason: RecoveryBlocked, message: no bucket. Create it}
+                - {check: Setup, reason: ActionRecommended, message: grant a role}
+                - {check: Evictions, reason: ActionRecommended, message: add a node}
+                conditions:
+                - {type: Ready, status: "False", reason: Recovering, message: "a node starts; no bucket. Create it", lastTransitionTime: "2026-01-01T00:00:00Z"}
+                - {type: Stalled, status: "True", reason: RecoveryBlocked, message: no bucket. Create it, lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """);
+        assertThat(plugin("why", "lost").output())
+                .containsSubsequence("RecoveryBlocked\n    no bucket. Create it\n", "grant a role", "add a node", "a node starts\n")
+                .containsOnlyOnce("no bucket");
+    }
+
+    @Test
+    void whyShowsAnEndedRecoveryAndABudgetThatAllowsNoEviction() {
+        cluster("back", "recovery: {state: Restored, message: restored 3 indices}");
+        create("""
+                apiVersion: policy/v1
+                kind: PodDisruptionBudget
+                metadata: {name: back-node, labels: {shardwright.dev/cluster: back}}
+                spec: {maxUnavailable: 0}
+                """);
+        assertThat(plugin("why", "back").output())
+                .contains("Restored\n    restored 3 indices", "allow no eviction now: back-node")
+                .doesNotContain("nothing blocks");
+    }
+
+    @Test
     void statusShowsAllClustersOrTheNodesOfOne() {
         cluster("one", """
                 nodes: 2/3
