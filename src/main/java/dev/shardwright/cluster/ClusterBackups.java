@@ -3,6 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
@@ -52,7 +53,7 @@ public record ClusterBackups(
                     Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
             Optional<RecoveryPoint> point = rule.among(repositories);
             return new StatusAdditions(
-                    AwaitedData.recorded(cluster),
+                    AwaitedData.recorded(cluster).map(ClusterBackups::asPast),
                     point.map(rule::forStatus),
                     Optional.empty(),
                     BackupAdvice.of(cluster, uuid, repositories, point),
@@ -72,6 +73,18 @@ public record ClusterBackups(
                         "spec.restoreFrom: " + step.status().message()));
         return new StatusAdditions(
                 Optional.of(step.status()), Optional.empty(), problem, List.of(), Optional.empty());
+    }
+
+    /** The status keeps this result for the life of the cluster, while the repository gets snapshots. */
+    private static RecoveryStatus asPast(RecoveryStatus ended) {
+        if (ended.state() != RecoveryStatus.State.StartedEmpty) {
+            return ended;
+        }
+        return new RecoveryStatus(
+                ended.state(),
+                ended.restore(),
+                "the cluster started without data, because the repository had no snapshot at that time",
+                ended.failedAttempts());
     }
 
     private Step act(ReconcileResult result, RecoveryRule rule) {

@@ -184,7 +184,7 @@ class PrintedRestoresTest {
     }
 
     private void repository(String name, String status) {
-        create("SnapshotRepository", name, "spec: {clusterRef: {name: es}}\nstatus: {" + status + "}");
+        create("SnapshotRepository", name, "spec: {clusterRef: {name: es}, fs: {location: /backups}}\nstatus: {" + status + "}");
     }
 
     private void create(String kind, String name, String rest) {

@@ -1,13 +1,34 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.resources.DisruptionBudgets;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.ShortList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Why no pod can be evicted. */
+/** No pod can be evicted until a user acts. The finding before this one, of {@link ShardFindings}, has the cause. */
 final class BlockedEvictions {
 
     private BlockedEvictions() {}
 
     static Stream<Finding> of(ReconcileResult report) {
-        return Stream.empty();
+        if (!waitForUser(report)) {
+            return Stream.empty();
+        }
+        return Finding.advice(Stream.of("no pod can be evicted until the cluster is green, so kubectl drain waits"
+                + " for these PodDisruptionBudgets: "
+                + ShortList.of(DisruptionBudgets.pools(report.cluster(), List.of()).keySet())));
+    }
+
+    /** A node that returns, or a change that goes on, can still give the replica a place. */
+    static boolean waitForUser(ReconcileResult report) {
+        return report.plan().evictionsAllowed().equals(Optional.of(false))
+                && report.facts()
+                        .filter(known -> known.health().status() == ClusterHealth.Status.YELLOW)
+                        .isPresent()
+                && ShardFindings.refused(report).isPresent()
+                && !report.plan().takesOver()
+                && (report.hasSettledNodes() || report.plan().waitsForUser());
     }
 }

@@ -1,40 +1,105 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.NodeRole;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
-import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.api.NodeRole;
-import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.kubernetes.ShortList;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Shards that Elasticsearch does not start. */
 final class ShardFindings {
+    /** A drill or a lifecycle policy removes an index that has failed by itself. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
 
     private ShardFindings() {}
 
     static Stream<Finding> of(ReconcileResult report) {
-        Optional<AllocationExplanation> failed =
-                report.facts().flatMap(ElasticsearchFacts.Known::explanation).filter(AllocationExplanation::hasGivenUp);
-        if (failed.isPresent() && report.missing().isEmpty() && Progress.waitsForShards(report)) {
-            return Stream.of(Finding.now(
-                    ConditionReason.ShardsNotAllocated, failed.get().shard(), withBlockedRestart(failed.get().text(), report)));
-        }
-        if (isRedWithoutHotTier(report)) {
+        Optional<AllocationExplanation> refused = refused(report);
+        boolean isAboutFiles =
+                refused.filter(shard -> shard.hasGivenUp() || shard.hasNoValidCopy()).isPresent();
+        if (!isAboutFiles && isRedWithoutHotTier(report)) {
             return Stream.of(Finding.now(
                     ConditionReason.HotTierMissing,
                     Finding.CLUSTER,
                     "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools"));
         }
+        if (refused.isEmpty()) {
+            return Stream.empty();
+        }
+        AllocationExplanation shard = refused.get();
+        if (lacksDataOfClients(report) && absentDataNodes(report).isEmpty()) {
+            Instant deadline = report.wasFound(StatusCheck.Shards, shard.shard())
+                    ? Finding.AT_ONCE
+                    : shard.since().map(since -> since.plus(GRACE)).orElse(Finding.AT_ONCE);
+            return Stream.of(new Finding(
+                    ConditionReason.ShardsNotAllocated,
+                    shard.shard(),
+                    deadline,
+                    withBlockedRestart(RedShardAdvice.of(shard, report), report)));
+        }
+        if (shard.hasGivenUp() && report.missing().isEmpty() && Progress.waitsForShards(report)) {
+            return Stream.of(Finding.now(
+                    ConditionReason.ShardsNotAllocated, shard.shard(), withBlockedRestart(shard.text(), report)));
+        }
         return Stream.empty();
     }
 
     static Stream<Finding> advice(ReconcileResult report) {
-        return Finding.advice(report.facts().flatMap(ElasticsearchFacts.Known::explanation).stream()
-                .filter(explanation -> explanation.hasObstacle() && !explanation.hasPlace())
-                .map(AllocationExplanation::text));
+        Optional<AllocationExplanation> refused = refused(report);
+        if (refused.isEmpty() || of(report).findAny().isPresent()) {
+            return Stream.empty();
+        }
+        AllocationExplanation shard = refused.get();
+        if (lacksDataOfClients(report) && shard.hasNoValidCopy() && !PlannedChange.explains(report)) {
+            List<String> holders = absentDataNodes(report).stream()
+                    .filter(node -> node.view().hasBeenMember())
+                    .map(NodePlan::node)
+                    .toList();
+            return holders.isEmpty()
+                    ? Stream.empty()
+                    : Finding.advice(Stream.of("bring back " + ShortList.of(holders)
+                            + " first. Do not delete a volume claim: it can hold the last copy of " + shard.shard()
+                            + ", with writes that no snapshot has"));
+        }
+        return shard.hasObstacle() || BlockedEvictions.waitForUser(report)
+                ? Finding.advice(Stream.of(shard.text()))
+                : Stream.empty();
+    }
+
+    /** Whether Elasticsearch is at work on the missing primary shards of a red cluster, and refuses none of them. */
+    static boolean recoversPrimaries(ReconcileResult report) {
+        return report.facts()
+                .map(known -> known.explanation()
+                        .map(shard -> !shard.isRefused())
+                        .orElse(known.health().initializingShards() > 0))
+                .orElse(false);
+    }
+
+    static Optional<AllocationExplanation> refused(ReconcileResult report) {
+        return report.facts().flatMap(ElasticsearchFacts.Known::explanation).filter(AllocationExplanation::isRefused);
+    }
+
+    /** A recovery and a takeover report their shards themselves. */
+    private static boolean lacksDataOfClients(ReconcileResult report) {
+        return report.isRed() && !report.awaitsData() && !report.hibernates() && !report.plan().takesOver();
+    }
+
+    /** Each of them can bring a copy, or a place for one. */
+    private static List<NodePlan> absentDataNodes(ReconcileResult report) {
+        List<NodePlan> missing = report.missing();
+        return report.plan().nodes().stream()
+                .filter(node -> node.view().holdsShards() && node.view().member().isEmpty())
+                .filter(node -> node.view().pod().isPresent() || missing.contains(node))
+                .toList();
     }
 
     private static String withBlockedRestart(String cause, ReconcileResult report) {

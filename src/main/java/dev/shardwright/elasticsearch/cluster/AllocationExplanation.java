@@ -60,11 +60,6 @@ public record AllocationExplanation(
         return decision.equals("throttled");
     }
 
-    /** Whether a node may take the copy, now or after other recoveries. Other nodes can still be refused. */
-    public boolean hasPlace() {
-        return isThrottled() || decision.equals("yes");
-    }
-
     /** Whether waiting does not help. All other decisions mean that Elasticsearch is still at work. */
     public boolean isRefused() {
         return decision.equals("no") || hasNoValidCopy();

@@ -111,7 +111,7 @@ class ProgressWatchTest {
         Scene scene = cluster()
                 .answers(a ->
                         a.health(ClusterHealth.Status.RED).shards("logs/0: - -").explains(lost));
-        assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("red", "no copy is left");
+        assertThat(run(15, scene)).startsWith("True ShardsNotAllocated").contains("red", "a copy of logs[0]");
     }
 
     @Test

@@ -1,0 +1,72 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The cause of a missing primary shard, and then the step that loses least. */
+final class RedShardAdvice {
+    /** The master can need this time to notice that a node is gone, so its new claim can be that much older. */
+    private static final Duration DETECTION = Duration.ofSeconds(40);
+
+    private RedShardAdvice() {}
+
+    static String of(AllocationExplanation shard, ReconcileResult report) {
+        return shard.text() + step(shard, report) + ". The cluster is red: see docs/runbooks/ClusterRed.md";
+    }
+
+    private static String step(AllocationExplanation shard, ReconcileResult report) {
+        if (shard.isOfFailedRestore()) {
+            return ". Correct this, then restore the index again";
+        }
+        if (shard.damagedOn().isPresent()) {
+            return ". To keep its intact documents, repair it while only that node stops: see docs/repair-a-shard.md"
+                    + orRestore(report);
+        }
+        if (!shard.hasNoValidCopy()) {
+            return shard.hasGivenUp() ? "" : ". Correct this: see docs/runbooks/ShardsStuck.md";
+        }
+        if (shard.stored().filter(AllocationExplanation.StoredCopy::inSync).isPresent()) {
+            return ". Correct this, then delete the pod of that node, and keep its volume" + orRestore(report);
+        }
+        return shard.since().map(since -> newVolumes(since, report)).orElse("")
+                + (report.cluster().getSpec().restoreFrom() == null
+                        ? ""
+                        : ". spec.restoreFrom does not act, because the master nodes still have this cluster")
+                + ". If the volume that had the shard still exists, bring that node back with it"
+                + (shard.stored().isPresent() ? ". You can also accept the outdated copy" : "")
+                + orRestore(report);
+    }
+
+    private static String newVolumes(Instant lost, ReconcileResult report) {
+        List<String> nodes = report.plan().nodes().stream()
+                .filter(node -> node.view().holdsShards())
+                .filter(node -> node.view()
+                        .claim()
+                        .flatMap(claim -> Timestamps.parse(claim.getMetadata().getCreationTimestamp()))
+                        .filter(lost.minus(DETECTION)::isBefore)
+                        .isPresent())
+                .map(NodePlan::node)
+                .toList();
+        return nodes.isEmpty() ? "" : ". These nodes have new volumes: " + ShortList.of(nodes);
+    }
+
+    private static String orRestore(ReconcileResult report) {
+        Optional<RecoveryPoint> point = report.additions().recoveryPoint();
+        String why = "kubectl shardwright why " + report.cluster().getMetadata().getName();
+        if (point.map(RecoveryPoint::newest).isEmpty()) {
+            return ". No complete snapshot is known: " + why
+                    + " looks for one. The last step is to give the shard up, with all its documents";
+        }
+        RecoveryPoint known = point.orElseThrow();
+        return ". Otherwise restore the index in place, which loses its writes since the snapshot: " + why
+                + " prints the Restore. The newest snapshot is " + known.newest()
+                + (known.newest().equals(known.snapshot()) ? " of " + known.startedAt() : "");
+    }
+}
