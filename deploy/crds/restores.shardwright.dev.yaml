@@ -160,7 +160,9 @@ spec:
                   description: "Fail (default): if an index with the same name exists,\
                     \ nothing is restored. Overwrite: existing indices are closed\
                     \ and get the content of the snapshot; documents that were written\
-                    \ to them since the snapshot are lost."
+                    \ to them since the snapshot are lost. An index of a data stream\
+                    \ is overwritten only if indices has its full name, and stays\
+                    \ in its data stream."
                   enum:
                     - Fail
                     - Overwrite
@@ -187,9 +189,10 @@ spec:
                   type: array
                 includeAliases:
                   description: "true: the aliases of the indices are restored, and\
-                    \ also point to the restored indices. false: the indices have\
-                    \ no aliases. Default: true without rename, false with rename,\
-                    \ so that applications do not find documents twice."
+                    \ also point to the restored indices. false: new indices have\
+                    \ no aliases, and overwritten ones keep theirs. Default: true\
+                    \ without rename, false with rename, so that applications do not\
+                    \ find documents twice."
                   type: boolean
                 includeGlobalState:
                   description: "true: cluster settings, templates, pipelines and policies\

@@ -472,7 +472,7 @@ public enum ConditionReason implements Reason {
         private static final String CLAIMS =
                 "see [the runbook](no-master.md#a-cluster-that-does-not-form) before you delete anything";
         private static final String CAPACITY =
-                "enlarge `storage.size`, add nodes, or delete data. [`plan`](capacity.md) calculates how much you need";
+                "enlarge `storage.size`, add nodes, or delete indices that a snapshot has: others are lost. [`plan`](capacity.md) calculates how much you need";
         private static final String WAKE = "to start the nodes, set `hibernate: false`";
     }
 

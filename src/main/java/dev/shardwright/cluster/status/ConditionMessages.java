@@ -137,7 +137,7 @@ final class ConditionMessages {
                 ? Optional.empty()
                 : Optional.of("Elasticsearch refuses writes to " + ShortList.of(blocks.floodStage(), MOST_NODES)
                         + ": a disk has exceeded the flood-stage watermark (index.blocks.read_only_allow_delete). Raise"
-                        + " storage.size, add nodes, or delete indices. The block ends when the disk is below the high"
+                        + " storage.size, add nodes, or delete indices that a snapshot has: others are lost. The block ends when the disk is below the high"
                         + " watermark");
     }
 

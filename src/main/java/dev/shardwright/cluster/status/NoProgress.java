@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.checks.MasterMajority;
 import java.util.stream.Stream;
 import dev.shardwright.api.BootstrapStatus;
@@ -27,6 +28,8 @@ final class NoProgress {
     static final Duration LIMIT = Duration.ofMinutes(14);
 
     private static final String DURATION = "no progress for " + LIMIT.toMinutes() + " minutes";
+
+    private static final int MOST_NODES = 2;
 
     private NoProgress() {}
 
@@ -58,6 +61,8 @@ final class NoProgress {
         Condition reconciling = StatusReport.reconciling(report);
         List<String> parts = new ArrayList<>();
         report.doubt().map(MasterMajority::message).ifPresent(parts::add);
+        report.missing().stream().flatMap(node -> ownCause(node, report).stream()).limit(MOST_NODES).forEach(parts::add);
+        boolean knowsCause = !parts.isEmpty();
 if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             parts.add(report.plan().bootstrap().message());
         }
@@ -65,7 +70,7 @@ if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             report.seen()
                     .elasticsearch()
                     .pollFailure()
-                    .map(NoProgress::withoutAnswer)
+                    .map(failure -> withoutAnswer(failure, knowsCause))
                     .ifPresent(parts::add);
         }
         if (Progress.waitsForShards(report)) {
@@ -103,9 +108,19 @@ if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
         return report.facts().flatMap(Known::explanation);
     }
 
-    private static String withoutAnswer(ElasticsearchFacts.PollFailure failure) {
+    /** What its host or the node itself says about its absence. */
+    private static Optional<String> ownCause(NodePlan node, ReconcileResult report) {
+        return node.view().pod().flatMap(pod -> NodeCondition.isOnSilentHost(pod)
+                ? Optional.of(node.node() + ": its host " + pod.getSpec().getNodeName()
+                        + " does not report. Start it again, or see docs/hosts.md")
+                : report.seen().elasticsearch().ownAnswerOf(pod)
+                        .filter(answer -> !answer.health().explanation().isEmpty())
+                        .map(answer -> node.node() + " " + answer.text()));
+    }
+
+    private static String withoutAnswer(ElasticsearchFacts.PollFailure failure, boolean knowsCause) {
         return ConditionMessages.of(failure).replaceAll("\\.$", "")
-                + (failure.problem() == FailureKind.NO_MASTER
+                + (failure.problem() == FailureKind.NO_MASTER && !knowsCause
                         ? ". A majority of the master nodes must run on volumes with the cluster state, and reach each other"
                                 + " on port 9300"
                         : "");

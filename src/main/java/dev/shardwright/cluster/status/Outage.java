@@ -1,5 +1,9 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import java.util.List;
+import java.util.Optional;
+import io.fabric8.kubernetes.api.model.Pod;
 import dev.shardwright.api.BootstrapStatus;
 import java.util.stream.Collectors;
 import java.util.Comparator;
@@ -37,17 +41,17 @@ final class Outage {
             return Set.of();
         }
         if (report.facts().isEmpty()) {
-            return returns(report, NodeView::isMasterEligible) ? Set.of() : Set.of(Finding.CLUSTER);
+            return awaitsMajority(report) ? Set.of() : Set.of(Finding.CLUSTER);
         }
         Set<String> subjects = report.missing().stream()
                 .filter(node -> node.view().hasBeenMember() && node.view().member().isEmpty())
-                .filter(node -> !returns(node))
+                .filter(node -> !returns(node, report))
                 .map(NodePlan::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (report.isRed()
                 && !report.awaitsData()
-                && !returns(report, NodeView::holdsShards)
-                && report.facts().orElseThrow().health().initializingShards() == 0) {
+                && formerMembers(report).noneMatch(node -> node.view().holdsShards() && returns(node, report))
+                && !ShardFindings.recoversPrimaries(report)) {
             subjects.add(Finding.CLUSTER);
         }
         return subjects;
@@ -97,19 +101,36 @@ final class Outage {
                 && !report.plan().takesOver();
     }
 
+    /** A master node that starts explains nothing if a majority of them runs already. */
+    private static boolean awaitsMajority(ReconcileResult report) {
+        List<NodePlan> masters = formerMembers(report).filter(node -> node.view().isMasterEligible()).toList();
+        long running = masters.stream()
+                .filter(node -> node.view().pod().isPresent() && !returns(node, report))
+                .count();
+        return 2 * running <= masters.size() && masters.stream().anyMatch(node -> returns(node, report));
+    }
+
     /** A new node has neither a vote nor a shard, so its start ends no outage. */
-    private static boolean returns(ReconcileResult report, Predicate<NodeView> needed) {
-        return report.plan().nodes().stream()
-                .anyMatch(node -> node.view().hasBeenMember() && needed.test(node.view()) && returns(node));
+    private static Stream<NodePlan> formerMembers(ReconcileResult report) {
+        return report.plan().nodes().stream().filter(node -> node.view().hasBeenMember());
     }
 
     /** Waits for a host, a volume or an image have deadlines of their own. A start has that of {@link NoProgress}. */
-    private static boolean returns(NodePlan node) {
+    private static boolean returns(NodePlan node, ReconcileResult report) {
+        Optional<Pod> pod = node.view().pod().filter(found -> !NodeCondition.isOnSilentHost(found));
         return KubernetesWaits.getsNewVolume(node)
                 || switch (node.state()) {
-                    case Leaving, Scheduling, Starting, Failing -> true;
-                    case Joining -> node.view().pod().filter(NodeCondition::hasBeenReady).isEmpty();
+                    case Leaving, Scheduling, Starting, Failing -> pod.isPresent();
+                    case Joining -> pod.filter(found -> starts(found, report)).isPresent();
                     case Absent, Unready, Member -> false;
                 };
+    }
+
+    /** After a restart of the operator, a node must first be asked again whether its start is over. */
+    private static boolean starts(Pod pod, ReconcileResult report) {
+        ElasticsearchFacts facts = report.seen().elasticsearch();
+        boolean wasFound = Stream.of(Finding.CLUSTER, pod.getMetadata().getName())
+                .anyMatch(subject -> report.wasFound(StatusCheck.UnexplainedOutage, subject));
+        return !NodeCondition.hasEndedItsStart(pod, facts) && (!wasFound || facts.ownAnswerOf(pod).isPresent());
     }
 }

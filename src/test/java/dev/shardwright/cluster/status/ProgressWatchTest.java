@@ -23,16 +23,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that comes no closer to its spec is Stalled within 15 minutes, and says why. */
-class ProgressWatchTest {
+class ProgressWatchTest extends ReconciledOverTime {
     private static final AllocationExplanation WATERMARK = new AllocationExplanation(
             "logs[0]", "no", "", Map.of("disk_threshold", "above the low watermark", "same_shard", "has a copy"));
-
-    private ProgressWatch watch = new ProgressWatch();
-    private Optional<ElasticClusterStatus> status = Optional.empty();
-    private ReconcileResult last;
-    private long generation = 1;
-    private int seconds;
-    private int writes;
 
     private static Scene cluster() {
         return Scene.running("master 3 master", "data 3 data");
@@ -45,32 +38,6 @@ class ProgressWatchTest {
 
     private static Scene notJoining() {
         return cluster().pod("es-data-1", Pods::running).answers(a -> a.without("es-data-1"));
-    }
-
-    /** Reconciles the scene twice a minute, and returns the last condition Stalled. */
-    private String run(int minutes, Scene scene) {
-        for (int i = 0; i < 2 * minutes; i++) {
-            seconds += 30;
-            reconcile(scene);
-        }
-        return text(last, "Stalled");
-    }
-
-    private void reconcile(Scene scene) {
-        ElasticCluster cluster = scene.wanted();
-        cluster.getMetadata().setGeneration(generation);
-        status.ifPresent(cluster::setStatus);
-        Duration age = Duration.ofSeconds(-seconds);
-        Observation seen = scene.answers(a -> a.age(age).detailsAge(age)).observe();
-        last = watch.follow(Reports.of(cluster, seen, Fixtures.noCredentials(), NOW.plusSeconds(seconds)));
-        Optional<ElasticClusterStatus> next = last.isTooEarly() ? status : Optional.of(StatusReport.of(last));
-        writes += next.equals(status) ? 0 : 1;
-        status = next;
-    }
-
-    private void restartOperator(Scene scene) {
-        watch = new ProgressWatch();
-        reconcile(scene.facts(ElasticsearchFacts.NONE));
     }
 
     @Test

@@ -1,0 +1,144 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.api.FindingStatus;
+import java.util.List;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import java.util.Optional;
+import dev.shardwright.cluster.observation.OwnAnswer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
+
+/** "No action needed" must be earned, whatever the cause of an outage is. */
+class OutageTest extends ReconciledOverTime {
+
+    private static Scene withoutMaster() {
+        return Scene.running("all 3 master,data")
+                .pod("es-all-0", SickScene::noLongerReady)
+                .pod("es-all-1", SickScene::noLongerReady)
+                .pod("es-all-2", SickScene::noLongerReady)
+                .failing(FailureKind.NO_MASTER);
+    }
+
+    private static Scene red(String shards) {
+        return Scene.running("all 2 master,data").answers(a -> a.health(ClusterHealth.Status.RED).shards(shards));
+    }
+
+    private static Pods onSilentHost(Pods pod) {
+        return SickScene.noLongerReady(pod).condition("ContainersReady", "True");
+    }
+
+    /** The condition when the scene has lasted for a minute. */
+    private String afterAMinute(Scene scene) {
+        reconcile(scene);
+        return run(1, scene);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FailureKind.class)
+    void clusterThatDoesNotServeIsStalledAfterAMinute(FailureKind failure) {
+        assertThat(run(1, SickScene.alone(failure))).startsWith("False Disrupted");
+        assertThat(last.deadlines()).contains(Fixtures.NOW.plusSeconds(90));
+        assertThat(run(1, SickScene.alone(failure))).startsWith("True NoProgress").contains("nothing is under way");
+    }
+
+    @Test
+    void lostMemberIsStalledUntilItStarts() {
+        assertThat(afterAMinute(SickScene.dropped())).startsWith("True NoProgress: es-all-0");
+        assertThat(run(1, SickScene.dropped().pod("es-all-0", pod -> pod.reports("present", "none"))))
+                .startsWith("False NoActionNeeded");
+    }
+
+    @Test
+    void memberWithoutAPod() {
+        assertThat(afterAMinute(Scene.running("all 3 master,data").away("es-all-0"))).startsWith("True NoProgress: es-all-0 has no pod");
+    }
+
+    @Test
+    void lostHostStaysStalledWhenItsPodIsEvicted() {
+        assertThat(afterAMinute(SickScene.dropped().pod("es-all-0", OutageTest::onSilentHost)))
+                .startsWith("True NoProgress: es-all-0: its host");
+        assertThat(run(1, SickScene.dropped().pod("es-all-0", pod -> onSilentHost(pod).leaving()))).startsWith("True");
+    }
+
+    @Test
+    void redClusterWithoutAnExplanation() {
+        assertThat(afterAMinute(red("logs/0: -"))).startsWith("True ShardsNotAllocated");
+    }
+
+    @Test
+    void recoveryOfAPrimaryIsNoAlarm() {
+        assertThat(run(60, red("logs/0: ~es-all-0"))).startsWith("False Disrupted");
+    }
+
+    @Test
+    void slowStartIsNoAlarm() {
+        assertThat(run(10, withoutMaster().pod("es-all-0", Pods::running).pod("es-all-1", Pods::running)))
+                .startsWith("False Disrupted");
+    }
+
+    @Test
+    void startThatCannotEndTheOutageDoesNotCount() {
+        assertThat(run(2, withoutMaster().pod("es-all-0", Pods::running))).startsWith("True NoProgress");
+    }
+
+    @Test
+    void answerOfTheNodeComesFirst() {
+        OwnAnswer answer = new OwnAnswer(new NodeHealth(NodeHealth.State.NO_MASTER, "join refused"), Fixtures.NOW, Fixtures.NOW);
+
+        assertThat(afterAMinute(SickScene.answering(SickScene.alone(FailureKind.NO_MASTER).pod("es-all-0", Pods::running), answer)))
+                .startsWith("True NoProgress: es-all-0 has no master (join refused)")
+                .doesNotContain("9300");
+    }
+
+    @Test
+    void noEditEndsTheAlarm() {
+        run(2, withoutMaster());
+        for (Scene edited : List.of(withoutMaster().changed(), withoutMaster().wants("all 5 master,data"), withoutMaster().wantsWith("paused: true"))) {
+            generation++;
+            reconcile(edited);
+
+            assertThat(Reports.text(last, "Stalled")).startsWith("True");
+        }
+    }
+
+    @Test
+    void alarmSurvivesARestartOfTheOperator() {
+        run(2, SickScene.dropped());
+        int before = writes;
+
+        restartOperator(SickScene.dropped());
+
+        assertThat(run(1, SickScene.dropped())).startsWith("True NoProgress");
+        assertThat(writes).isEqualTo(before);
+    }
+
+    @Test
+    void changedPasswordHasTimeToReachTheNodes() {
+        Scene refused = Scene.running("all 1 master,data").failing(FailureKind.UNAUTHORIZED);
+
+        assertThat(run(3, refused)).startsWith("False Disrupted");
+        assertThat(run(1, refused)).startsWith("True NoProgress");
+    }
+
+    @Test
+    void noFindingHidesAnother() {
+        StatusAdditions advice = StatusAdditions.NONE.withAdvice(Optional.of("one")).withAdvice(Optional.of("two"));
+        run(1, Scene.running("all 1 master,data"));
+        assertThat(Reports.text(last.with(advice), "Stalled")).isEqualTo("False ActionRecommended: one. Also: two");
+
+        run(2, SickScene.alone(FailureKind.NO_MASTER).wantsWith("config: {node.name: x}"));
+        assertThat(Reports.text(last, "Stalled")).startsWith("True InvalidSpec").endsWith("More in status.findings: NoProgress");
+        assertThat(StatusReport.of(last.with(advice)).findings())
+                .extracting(FindingStatus::reason)
+                .containsExactly("InvalidSpec", "NoProgress", "ActionRecommended", "ActionRecommended");
+    }
+}
