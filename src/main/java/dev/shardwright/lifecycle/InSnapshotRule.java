@@ -21,8 +21,8 @@ final class InSnapshotRule {
     static Optional<String> neverStored(IndexDetails index) {
         return Mount.of(index)
                 .map(mount -> "it is mounted from " + mount.repository() + "/" + mount.snapshot()
-                        + ", so other snapshots have none of its documents. Delete it yourself, or exclude it in"
-                        + " spec.indices");
+                        + ", so other snapshots have none of its documents. Exclude it in spec.indices, or delete"
+                        + " it yourself and keep that snapshot");
     }
 
     /** Why the counts of a snapshot do not show that it has an index; empty if they do. */

@@ -68,7 +68,7 @@ final class ScaleUp {
             volumes = "the volumes do not have the size " + q.pool().storage().size() + " yet";
         }
         return "disks are above the target, and " + nodes + " and " + volumes + ": raise maxReplicas or maxStorage,"
-                + " or delete data";
+                + " or delete indices that a snapshot has: others are lost";
     }
 
     /** The next size of the volumes; empty at the limit, and if they do not have the last size yet. */

@@ -78,8 +78,8 @@ record CopyCheck(Migration migration, MigrationReferences references, MigrationC
             throw new FailedException(
                     SnapshotReason.IndexConflict,
                     "index " + taken.get() + " is new on the source, but the target already has an index of this"
-                            + " name that this Migration did not create: delete one of them, or exclude it in"
-                            + " spec.indices, and create a new Migration");
+                            + " name that this Migration did not create: exclude it in spec.indices, or delete the"
+                            + " one whose documents you do not need, and create a new Migration");
         }
     }
 

@@ -76,7 +76,7 @@ record SourceIndices(
         return closed.isEmpty()
                 ? Optional.empty()
                 : Optional.of("documents of closed indices cannot be counted: " + ShortList.of(closed)
-                        + ". Open or delete them on the source");
+                        + ". Open them on the source, or exclude them in spec.indices");
     }
 
     /** An index that accepts writes, was not counted, or was counted and deleted since; empty if there is none. */

@@ -112,7 +112,7 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
     private String repair(RecoveryPoint.Parts unreadable) {
         return "find out why these snapshots cannot be read: " + listed(unreadable.names())
                 + ". Put their files back, or send DELETE /_snapshot/" + Registration.name(repository)
-                + "/<name> for each";
+                + "/<name> for each, which loses what no other snapshot has";
     }
 
     private static boolean isTooLarge(SnapshotInfo snapshot) {

@@ -74,7 +74,7 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
         return "it is not known which cluster has written here last, because these snapshots cannot be read: "
                 + ShortText.of(ShortList.of(unreadable, 3), 500)
                 + ". Put their files back, or use another path. If no other cluster writes here, you can also set"
-                + " allowSecondWriter: true, and delete them";
+                + " allowSecondWriter: true, and delete them, which loses what no other snapshot has";
     }
 
     static String refusal(SnapshotRepository repository, EarlierSnapshots earlier) {

@@ -75,7 +75,8 @@ record FailedAttempts(RestoreRun at) {
             throw new FailedException(
                     SnapshotReason.IndexConflict,
                     "the users that a failed attempt has restored could not be removed."
-                            + " Delete this ElasticCluster and its volume claims, and apply it again");
+                            + " Delete this ElasticCluster and its volume claims, and apply it again. It has served no"
+                            + " client, and the snapshots stay");
         }
     }
 

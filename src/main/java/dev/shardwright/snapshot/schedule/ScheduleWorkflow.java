@@ -134,7 +134,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                     expired.snapshot(),
                     SnapshotReason.TakenForAnother,
                     "the snapshot in the repository was taken for another Snapshot of this name, perhaps in another"
-                            + " Kubernetes cluster, and is not deleted. If it is not needed: DELETE /_snapshot/"
+                            + " Kubernetes cluster, and is not deleted. It may be the only backup there. If it is not needed: DELETE /_snapshot/"
                             + repository + "/" + name + ", then delete this resource");
             return;
         }

@@ -70,7 +70,7 @@ final class StopRule {
                 .map(
                         running -> new Step.Wait(
                                 "the end of " + running.describe(),
-                                "it would fail if a node stopped. Suspend the backups during the takeover, or delete this snapshot"));
+                                "it would fail if a node stopped. Suspend the backups during the takeover, or delete this snapshot: the newest writes then have no backup"));
     }
 
     /** A node that has not joined can go back whatever the health is. */

@@ -90,8 +90,8 @@ public enum BootstrapRule {
                 ConditionReason.ClaimsOfDifferentClusters,
                 "the volume claims of this cluster hold data of " + uuids.size() + " different Elasticsearch"
                         + " clusters: " + byCluster(view)
-                        + ". The operator changes nothing. Move or delete the claims that do not belong to this"
-                        + " cluster",
+                        + ". The operator changes nothing. Move the claims that do not belong to this"
+                            + " cluster. Deleting them loses what no snapshot of their cluster has",
                 view.recordedUuid()));
     }
 

@@ -147,7 +147,8 @@ public final class TierRemoval {
         String keep = ", or keep a node with the role " + tier;
         String setting = "index.routing.allocation." + AllocationFilters.TIERS;
         if (DataTiers.isPartiallyMounted(index)) {
-            return Optional.of(cause + "it is a partially mounted snapshot. Delete it" + keep);
+            return Optional.of(cause + "it is a partially mounted snapshot. Keep a node with the role " + tier
+                    + ", or delete the index: only that snapshot then has its documents");
         }
         if (move.to().isEmpty()) {
             return Optional.of(cause + "its setting " + setting + " is " + String.join(",", preferred)

@@ -34,6 +34,9 @@ import java.util.stream.Stream;
  * cluster, or its restart could not be completed. Each obstacle says what to do.
  */
 final class UpgradeCheck {
+    private static final String OR_DELETE =
+            ". Or delete them, and lose their documents: the new version may not restore their snapshots";
+
     private static final int LISTED = 20;
 
     private final ElasticClusterSpec spec;
@@ -88,22 +91,22 @@ final class UpgradeCheck {
         if (!tooOld.isEmpty()) {
             obstacles.add(version + " does not open indices that were created before version "
                     + IndexSupport.oldest(wanted.major()) + ": " + listed(tooOld)
-                    + ". Reindex them into new indices, or delete them");
+                    + ". Reindex them into new indices" + OR_DELETE);
         }
         List<String> bound = old(i -> !i.system() && support(i) == IndexSupport.ReadOnly && !i.mayBeReadOnly());
         if (!bound.isEmpty()) {
             obstacles.add(version + " does not open frozen or following indices that version " + (wanted.major() - 2)
                     + " created: " + listed(bound) + ". Unfreeze them, or stop following, and mark them as read-only"
-                    + " (PUT /<index>/_block/write). Or delete them");
+                    + " (PUT /<index>/_block/write)" + OR_DELETE);
         }
         List<String> writable = old(i -> !i.system() && support(i) == IndexSupport.ReadOnly && i.mayBeReadOnly());
         if (!writable.isEmpty()) {
             boolean streams = writable.stream().anyMatch(name -> name.startsWith(".ds-"));
             obstacles.add(version + " opens indices that version " + (wanted.major() - 2)
                     + " created only if they are marked as read-only: " + listed(writable)
-                    + ". Mark each of them with PUT /<index>/_block/write, reindex those that must stay writable, or"
-                    + " delete them"
-                    + (streams ? ". Roll over data streams first (POST /<data stream>/_rollover)" : ""));
+                    + ". Mark each of them with PUT /<index>/_block/write, or reindex those that must stay writable"
+                    + (streams ? ". Roll over data streams first (POST /<data stream>/_rollover)" : "")
+                    + OR_DELETE);
         }
     }
 
@@ -260,8 +263,8 @@ final class UpgradeCheck {
                 .toList();
         if (!full.isEmpty() && capacity.disks().size() > 1) {
             obstacles.add("the disks of these nodes are fuller than the low disk watermark: " + listed(full)
-                    + ". After a restart, Elasticsearch would not give them their replicas back. Delete data, or increase"
-                    + " nodePools[].storage.size");
+                    + ". After a restart, Elasticsearch would not give them their replicas back. Increase"
+                    + " nodePools[].storage.size, or delete indices that a snapshot has: others are lost");
         }
     }
 

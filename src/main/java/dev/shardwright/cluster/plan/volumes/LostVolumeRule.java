@@ -97,7 +97,8 @@ public final class LostVolumeRule {
                     ConditionReason.DataWouldBeLost,
                     cause + "no node has started " + RemovalRules.describe(missing)
                             + ", and the last copy may be on this volume."
-                            + " Bring the host back, or restore these indices from a snapshot, or delete them");
+                            + " Bring the host back, or restore these indices from a snapshot, which loses the later"
+                            + " writes. Deleting them also loses their other shards");
         }
         Optional<String> wait =
                 unprovenCopies(node, s).or(() -> noMajority(node, s)).or(() -> otherReplacement(node, s, earlier));
