@@ -60,6 +60,10 @@ record Finding(ConditionReason reason, String subject, Instant deadline, String 
                         message.apply(group.getValue())));
     }
 
+    List<String> subjects() {
+        return List.of(subject.split(",", -1));
+    }
+
     /** Whether a user must act. */
     boolean stalls() {
         return reason.status().equals("True");

@@ -29,9 +29,9 @@ final class Findings {
     Findings(ReconcileResult report) {
         this.report = report;
         for (StatusCheck check : StatusCheck.values()) {
-            if (!isExplained(check)) {
-                check.find(report).forEach(finding -> add(check, finding));
-            }
+            check.find(report)
+                    .filter(finding -> !finding.subjects().stream().allMatch(subject -> isExplained(check, subject)))
+                    .forEach(finding -> add(check, finding));
         }
         due.sort(Comparator.comparing(entry -> !entry.finding().stalls()));
     }
@@ -41,11 +41,11 @@ final class Findings {
         return deadlines.stream();
     }
 
-    /** Whether an earlier check has named the cause of what this one would find. */
-    boolean isExplained(StatusCheck check) {
+    /** Whether an earlier check has named the cause of what this one would find about a subject. */
+    boolean isExplained(StatusCheck check, String subject) {
         return due.stream()
                 .filter(entry -> entry.check().compareTo(check) < 0 && !isAdvice(entry.finding()))
-                .anyMatch(entry -> check.isExplainedBy(entry.check(), entry.finding()));
+                .anyMatch(entry -> check.isExplainedBy(entry.check(), entry.finding(), subject));
     }
 
     List<FindingStatus> toStatus() {

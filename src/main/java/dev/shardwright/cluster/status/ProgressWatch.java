@@ -77,7 +77,7 @@ public final class ProgressWatch {
         Map<String, Long> marks = new HashMap<>(Progress.marks(report));
         // When a user has removed a reported cause, the cluster needs time again.
         report.reportedStall()
-                .filter(stall -> !NoProgress.wasFound(report) && !new Findings(report).isExplained(StatusCheck.Standstill))
+                .filter(stall -> !NoProgress.wasFound(report) && !new Findings(report).isExplained(StatusCheck.Standstill, Finding.CLUSTER))
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
         Map<String, Long> highest = new HashMap<>(before.highest());
         marks.forEach((name, value) -> highest.merge(name, value, Math::max));

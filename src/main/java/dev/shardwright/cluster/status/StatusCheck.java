@@ -25,8 +25,8 @@ enum StatusCheck {
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
     RefusedReplacement(Kind.CAUSE, ChangeFindings::replacements),
-    FailingNode(Kind.CAUSE_OF_OUTAGE, NodeFindings::failing),
-    OverduePod(Kind.CAUSE_OF_OUTAGE, KubernetesWaits::overdue),
+    FailingNode(Kind.CAUSE_OF_NODES, NodeFindings::failing),
+    OverduePod(Kind.CAUSE_OF_NODES, KubernetesWaits::overdue),
     UnreadyNode(Kind.CAUSE, NodeFindings::unready),
     Shards(Kind.CAUSE_OF_OUTAGE, ShardFindings::of),
     UnexplainedOutage(Kind.OUTAGE, Outage::lasting),
@@ -57,7 +57,9 @@ enum StatusCheck {
     private enum Kind {
         /** Why the spec is not reached. */
         CAUSE,
-        /** Why nodes or shards are not available. */
+        /** Why the nodes that it names are away. */
+        CAUSE_OF_NODES,
+        /** Why the cluster does not serve, or the nodes that it names are away. */
         CAUSE_OF_OUTAGE,
         /** Nodes or shards are not available, whatever the cause. */
         OUTAGE,
@@ -66,16 +68,7 @@ enum StatusCheck {
         /** What may still end by itself. */
         WAIT,
         /** What blocks nothing, but needs a user sooner or later. */
-        ADVICE;
-
-        boolean isExplainedBy(Kind earlier) {
-            return switch (this) {
-                case CAUSE, CAUSE_OF_OUTAGE, ADVICE -> false;
-                case OUTAGE -> earlier == CAUSE_OF_OUTAGE;
-                case STANDSTILL -> true;
-                case WAIT -> earlier != CAUSE;
-            };
-        }
+        ADVICE
     }
 
     private final Kind kind;
@@ -86,8 +79,17 @@ enum StatusCheck {
         this.check = check;
     }
 
-    boolean isExplainedBy(StatusCheck earlier, Finding found) {
-        return this == Allocation ? found.reason() == ConditionReason.ShardsNotAllocated : kind.isExplainedBy(earlier.kind);
+    boolean isExplainedBy(StatusCheck earlier, Finding found, String subject) {
+        return switch (kind) {
+            case CAUSE, CAUSE_OF_NODES, CAUSE_OF_OUTAGE -> false;
+            case OUTAGE ->
+                subject.equals(Finding.CLUSTER)
+                        ? earlier.kind == Kind.CAUSE_OF_OUTAGE
+                        : earlier.kind != Kind.CAUSE && found.subjects().contains(subject);
+            case STANDSTILL -> true;
+            case WAIT -> earlier.kind != Kind.CAUSE;
+            case ADVICE -> this == Allocation && found.reason() == ConditionReason.ShardsNotAllocated;
+        };
     }
 
     Stream<Finding> find(ReconcileResult report) {

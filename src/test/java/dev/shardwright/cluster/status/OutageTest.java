@@ -141,4 +141,13 @@ class OutageTest extends ReconciledOverTime {
                 .extracting(FindingStatus::reason)
                 .containsExactly("InvalidSpec", "NoProgress", "ActionRecommended", "ActionRecommended");
     }
+
+    @Test
+    void failureOfOneNodeDoesNotHideTheLossOfAnother() {
+        run(2, SickScene.dropped().pod("es-all-1", pod -> pod.crashing(1, "Error", "unknown setting [x]")));
+
+        assertThat(status.orElseThrow().findings())
+                .extracting(found -> found.reason() + " " + found.subject())
+                .containsExactly("NodesFailing es-all-1", "NoProgress es-all-0");
+    }
 }
