@@ -507,7 +507,8 @@ public enum SnapshotReason implements Reason {
             Expired,
             "True",
             "the snapshot in the repository was taken for another Snapshot of this name, and is kept",
-            "if you do not need the snapshot, delete it with the request in the message. Then delete this resource"),
+            "the snapshot may be the only backup of another cluster. If it is not needed, delete it with"
+                    + " the request in the message. Then delete this resource"),
     StateRestored(
             Never,
             Restore,
@@ -557,7 +558,7 @@ public enum SnapshotReason implements Reason {
             "False",
             "an index of this name exists, and it is not known whether this Restore created it. The operator does not"
                     + " change it",
-            "if you do not need it, delete it. Then create a new Restore"),
+            "check its documents. Deleting it loses all writes since it was restored. To restore again, create a new Restore"),
     SnapshotNotGood(
             AtOnce,
             Restore,
@@ -588,13 +589,13 @@ public enum SnapshotReason implements Reason {
                     Restore,
                     "False",
                     "an index, a data stream or an alias of this name exists and cannot be overwritten",
-                    "see the message: delete it, use `rename`, or set `conflict: Overwrite`"),
+                    "see the message: use `rename`, or set `conflict: Overwrite`, which loses the writes since the snapshot"),
             row(
                     Migration,
                     "False",
                     "an index is new on the source, and the target has one of the same name that this Migration did"
                             + " not create",
-                    "delete one of them, or exclude it in `indices`. Then create a new Migration")),
+                    "exclude it in `indices`, or delete the one whose documents you do not need. Then create a new Migration")),
     AliasConflict(
             AtOnce,
             Restore,
@@ -732,7 +733,7 @@ public enum SnapshotReason implements Reason {
             Migration,
             "Unknown",
             "an index of the source is closed, so its documents cannot be counted. The source accepts writes",
-            "open or delete the index, or exclude it in `indices`"),
+            "open the index, or exclude it in `indices`"),
     TargetNotPrepared(
             AtOnce,
             Migration,
