@@ -6,15 +6,18 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.shardwright.api.snapshot.Restore;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -23,7 +26,9 @@ import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /** Checks the layers in docs/architecture.md, and that plans, rules and desired objects are pure functions. */
 @AnalyzeClasses(packages = "dev.shardwright", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -340,6 +345,20 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
             slices().matching("dev.shardwright.(**)").should().beFreeOfCycles();
+
+    /** Another release may have worded it. The simulations find a search that is spread over several methods. */
+    @ArchTest
+    static final ArchRule noMethodSearchesAStoredMessage = noCodeUnits()
+            .that(access("(.*[.]Condition[.]getMessage|dev[.]shardwright[.]api[.].*[.](message|waitingFor))[(][)]"))
+            .should(ArchCondition.from(
+                    access("java[.].*[.](String[.](contains|startsWith|endsWith|indexOf|matches|replace)|Pattern[.]matcher).*")));
+
+    private static DescribedPredicate<JavaCodeUnit> access(String member) {
+        Predicate<String> matches = Pattern.compile(member).asMatchPredicate();
+        return DescribedPredicate.describe("access " + member, unit -> unit.getAccessesFromSelf().stream()
+                .map(access -> access.getTarget().getFullName())
+                .anyMatch(matches));
+    }
 
     private static final Set<String> CLOCKS =
             Set.of("java.lang.System.currentTimeMillis", "java.lang.System.nanoTime", "java.util.UUID.randomUUID");

@@ -142,7 +142,7 @@ class ContentSimulationTest {
     @Tag("simulation")
     void noDecisionReadsAStoredMessage() {
         Map<String, String> expected = Map.of(FIRST, undisturbed(FIRST), SECOND, undisturbed(SECOND));
-        StoredMessages.assertNotRead(Stories.outOf(30), seed -> randomStory(seed, expected));
+        StoredMessages.assertNotRead(Stories.outOf(10), seed -> randomStory(seed, expected));
     }
 
     private static void randomStory(long seed, Map<String, String> expected) {

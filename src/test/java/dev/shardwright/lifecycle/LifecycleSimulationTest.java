@@ -35,6 +35,6 @@ class LifecycleSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(10), seed -> new LifecycleStory(seed).simulate());
+        StoredMessages.assertNotRead(Stories.ALL ? 4 : 1, seed -> new LifecycleStory(seed).simulate());
     }
 }

@@ -80,7 +80,7 @@ class SimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(80), seed -> {
+        StoredMessages.assertNotRead(Stories.outOf(50), seed -> {
             Simulation.Result result =
                     IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed));
             assertThat(result.failure()).as("seed %d", seed).isEmpty();

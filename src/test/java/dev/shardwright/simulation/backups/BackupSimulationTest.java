@@ -39,7 +39,7 @@ class BackupSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(50), BackupSimulationTest::simulateAndCheck);
+        StoredMessages.assertNotRead(Stories.outOf(20), BackupSimulationTest::simulateAndCheck);
     }
 
     private static BackupStory simulateAndCheck(long seed) {

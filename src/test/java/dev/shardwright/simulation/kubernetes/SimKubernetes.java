@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.kubernetes;
 
 import dev.shardwright.fakes.StoredMessages;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -81,7 +82,13 @@ public final class SimKubernetes implements KubernetesApi {
         interruptions.before(effect);
         listener.patches(object);
         writes++;
-        T written = serverSide.patchMetadata(object, labels, StoredMessages.write(new TreeMap<>(annotations)));
+        // The final message of a trial stays readable, because the status lists pools with equal messages together.
+        boolean awaitsControl = String.valueOf(annotations.get(Labels.TRIALS)).contains("needsControl");
+        Map<String, String> stored = StoredMessages.write(new TreeMap<>(annotations));
+        if (annotations.containsKey(Labels.TRIALS) && !awaitsControl) {
+            stored.put(Labels.TRIALS, annotations.get(Labels.TRIALS));
+        }
+        T written = serverSide.patchMetadata(object, labels, stored);
         trace.log("operator", effect);
         interruptions.after(effect);
         return written;

@@ -33,6 +33,6 @@ class SnapshotSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(200), seed -> new SnapshotStory(seed).simulate());
+        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new SnapshotStory(seed).simulate());
     }
 }

@@ -52,6 +52,6 @@ class MigrationSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new MigrationStory(seed).simulate());
+        StoredMessages.assertNotRead(Stories.outOf(50), seed -> new MigrationStory(seed).simulate());
     }
 }

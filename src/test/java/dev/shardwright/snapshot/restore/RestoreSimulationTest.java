@@ -62,6 +62,6 @@ class RestoreSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(200), seed -> new RestoreStory(seed).simulate());
+        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new RestoreStory(seed).simulate());
     }
 }

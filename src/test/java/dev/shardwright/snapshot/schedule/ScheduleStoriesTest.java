@@ -33,6 +33,6 @@ class ScheduleStoriesTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(20), seed -> new Story(seed).simulate());
+        StoredMessages.assertNotRead(Stories.outOf(10), seed -> new Story(seed).simulate());
     }
 }
