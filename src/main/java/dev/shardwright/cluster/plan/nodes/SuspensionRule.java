@@ -95,7 +95,7 @@ public final class SuspensionRule {
 
     /** What only the user can accept. */
     private Optional<String> risk(Pod pod, StatefulSet set) {
-        String accept = isPrepared(set) ? ". To accept this: " + kubectl() + " delete pod " + node : "";
+        String accept = isPrepared(set) ? ". Run " + kubectl() + " delete pod " + node + " to accept this" : "";
         if (!Observation.revisionOf(pod).equals(Observation.revisionOf(set))) {
             return Optional.of("its new pod would get the change of the spec that is under way, with version "
                     + Observation.versionOf(set.getSpec().getTemplate().getMetadata()) + accept);
@@ -157,8 +157,8 @@ public final class SuspensionRule {
     private Problem problem(String state) {
         return new Problem(
                 ConditionReason.NodeSuspended,
-                state + ". The spec is not applied until you end the suspension: " + kubectl() + " annotate esc "
-                        + cluster.getMetadata().getName() + " " + Labels.SUSPEND + "-");
+                state + ". Run " + kubectl() + " annotate esc "
+                        + cluster.getMetadata().getName() + " " + Labels.SUSPEND + "- to end the suspension");
     }
 
     private String kubectl() {

@@ -61,7 +61,7 @@ class SuspensionRuleTest {
     void podGetsNoNewerVersion() {
         scene.version("8.19.21", "9.5.3");
 
-        assertRefused(plan(prepared(scene, NODE), NODE), "with version 9.5.3. To accept this: kubectl");
+        assertRefused(plan(prepared(scene, NODE), NODE), "with version 9.5.3. Run kubectl");
     }
 
     @Test
@@ -126,7 +126,7 @@ class SuspensionRuleTest {
                         .map(Problem::message)
                         .collect(Collectors.joining()))
                 .contains(text)
-                .endsWith("annotate esc es shardwright.dev/suspend-");
+                .endsWith("annotate esc es shardwright.dev/suspend- to end the suspension");
     }
 
     private static List<String> stopped(Plan plan) {
