@@ -24,10 +24,6 @@ public record OwnAnswer(NodeHealth health, Instant since, Instant at) {
         return !at.isBefore(since.plus(LASTING));
     }
 
-    public boolean isStarting() {
-        return state() == State.CLOSED;
-    }
-
     /** Whether the HTTP port is known to be open, so that the start of the node is over. */
     public boolean hasOpenPort() {
         return state() != State.CLOSED && state() != State.UNREACHABLE;

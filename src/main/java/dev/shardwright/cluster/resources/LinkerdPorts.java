@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Lets two ports bypass the proxy of Linkerd. It would send the traffic between nodes to a port that the NetworkPolicy
- * closes, and would accept the readiness probe in place of Elasticsearch.
+ * closes, and would accept a tcpSocket probe in place of Elasticsearch.
  *
  * <p>Istio gets no such default. During a rolling restart, the sidecars of old pods would still use mutual TLS for the port
  * that new pods exclude.

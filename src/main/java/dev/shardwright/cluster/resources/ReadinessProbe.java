@@ -41,7 +41,7 @@ public final class ReadinessProbe {
                 .withPeriodSeconds(PERIOD_SECONDS)
                 .withSuccessThreshold(1)
                 .withFailureThreshold(3)
-                .withTimeoutSeconds(5)
+                .withTimeoutSeconds(7)
                 .withNewExec()
                 .withCommand(usesScript(version) ? SCRIPT : WAIT_FOR_PORT)
                 .endExec()

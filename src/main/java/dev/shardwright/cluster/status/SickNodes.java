@@ -34,7 +34,7 @@ final class SickNodes {
 
     private static Optional<Finding> fault(NodePlan node, ReconcileResult report) {
         Pod pod = node.view().pod().orElseThrow();
-        Optional<OwnAnswer> answer = report.seen().elasticsearch().ownAnswerOf(pod);
+        Optional<OwnAnswer> answer = ownAnswer(node, report);
         if (answer.isEmpty()) {
             return stored(node, report);
         }
@@ -65,7 +65,7 @@ final class SickNodes {
             case VOLUME_FULL ->
                 "A restart does not help: raise spec.nodePools[" + node.pool() + "].storage.size. Delete no files";
             case VOLUME_FAILS ->
-                "A volume can turn read-only after an outage of its storage, and a new pod mounts it again. "
+                "A new pod mounts a network volume again. Repair a local disk on its host first. "
                         + restart(node, "", report);
             case HANGS -> "It hangs, and serves nothing. " + restart(node, soon, report);
             case MAY_HANG ->
@@ -75,34 +75,44 @@ final class SickNodes {
     }
 
     /**
-     * A restart that waits for a cluster which does not come back by itself. If a majority may be lost, a restart would end
-     * the last searches. In an upgrade, it would change the order of the nodes.
+     * The restart of a master node that waits although all master nodes run. If one of them or its volume is missing, that is
+     * the cause, and a restart would end the last searches. In an upgrade, it would change the order of the nodes.
      */
     private static Optional<Finding> blockedRestart(NodePlan node, ReconcileResult report) {
         Instant since = report.unattendedSince().get(Finding.CLUSTER);
         boolean isBlocked = node.view().restart().isPresent()
+                && node.view().isMasterEligible()
                 && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown))
                 && node.state() == NodeCondition.State.Joining;
         if (!isBlocked
                 || since == null
                 || report.answers()
+                || !allMastersHaveStarted(report)
                 || report.doubt().isPresent()
                 || report.seen().versions().size() > 1) {
             return Optional.empty();
         }
         boolean wasFound = report.wasFound(StatusCheck.SickNode, node.node())
                 || report.wasFound(StatusCheck.UnexplainedOutage, Finding.CLUSTER);
-        return node.view()
-                .pod()
-                .flatMap(report.seen().elasticsearch()::ownAnswerOf)
-                .filter(OwnAnswer::hasOpenPort)
+        return ownAnswer(node, report)
                 .map(answer -> new Finding(
                         ConditionReason.NodeUnhealthy,
                         node.node(),
                         wasFound ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
                         node.node() + " is not ready, and " + answer.text()
-                                + ". Without an answer of a master, the operator does not restart it. "
+                                + ". Without an answer of a master, the operator does not restart it. A restart helps"
+                                + " if the cause is in this node or its earlier spec, and not in the network. "
                                 + restart(node, "", report) + ". See docs/no-master.md"));
+    }
+
+    private static boolean allMastersHaveStarted(ReconcileResult report) {
+        return report.plan().nodes().stream()
+                .filter(node -> node.view().isMasterEligible() && node.view().hasBeenMember())
+                .allMatch(node -> ownAnswer(node, report).filter(OwnAnswer::hasOpenPort).isPresent());
+    }
+
+    private static Optional<OwnAnswer> ownAnswer(NodePlan node, ReconcileResult report) {
+        return node.view().pod().flatMap(report.seen().elasticsearch()::ownAnswerOf);
     }
 
     private static String restart(NodePlan node, String options, ReconcileResult report) {

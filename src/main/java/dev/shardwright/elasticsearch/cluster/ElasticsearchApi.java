@@ -117,7 +117,7 @@ public interface ElasticsearchApi extends StateApi {
         /** The numbers for metrics. */
         Reply<Statistics> statistics();
 
-        /** Asks the node at this endpoint about itself, with up to four requests. */
+        /** Asks the node at this endpoint about itself, with up to five requests. */
         NodeHealth healthOf(Endpoint node);
 
         /** Cancels requests in progress and closes all connections. Later requests fail with UNREACHABLE. */

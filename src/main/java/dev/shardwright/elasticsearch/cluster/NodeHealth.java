@@ -3,7 +3,7 @@ package dev.shardwright.elasticsearch.cluster;
 /**
  * The result of asking one node about itself.
  *
- * @param explanation the words of the server; empty if it gave none
+ * @param explanation the cause, usually in the words of the server; empty if it is not known
  */
 public record NodeHealth(State state, String explanation) {
     public enum State {

@@ -24,7 +24,13 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
     /** Versions before 8.7 refuse this. The report is green for the first 30 seconds without a master. */
     static final String REPORT = "/_health_report/master_is_stable";
 
-    static final String DISK = "/_nodes/_local/stats/fs?filter_path=nodes.*.name,nodes.*.fs.total";
+    static final String SELF = "/_nodes/_local/process?filter_path=nodes.*.name";
+
+    /** In newer versions, _nodes/stats/fs waits for a master. If the volume cannot be read, the answer has no sizes. */
+    static final String DISK = "/_cluster/stats/nodes/_local?filter_path=nodes.fs";
+
+    private static final String ONLY_IN_LOG = "this version says why only in its log. With \"this node is unhealthy\", its"
+            + " volume takes no writes: see docs/runbooks/NodesMissing.md";
 
     private static final String UNHEALTHY = "this node is unhealthy: ";
 
@@ -45,21 +51,24 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
     }
 
     private NodeHealth withoutMaster() {
-        JsonNode report = answer(REPORT).at("/indicators/master_is_stable");
+        Reply<JsonNode> reply = get.apply(REPORT);
+        if (reply instanceof Failure<JsonNode> failure) {
+            return new NodeHealth(State.NO_MASTER, failure.problem() == FailureKind.UNEXPECTED ? ONLY_IN_LOG : "");
+        }
+        JsonNode report = reply.asOptional().orElseThrow().at("/indicators/master_is_stable");
         if (report.path("status").asText("green").equals("green")) {
             return new NodeHealth(State.NO_MASTER);
         }
         // The report also quotes other nodes, each of which calls itself "this node".
-        JsonNode selfById = answer(DISK).path("nodes");
+        JsonNode selfById = answer(SELF).path("nodes");
         String explanation = report.path("symptom").asText();
         for (JsonNode entry : report.at("/details/cluster_formation")) {
-            JsonNode self = selfById.path(entry.path("node_id").asText());
             String message = entry.path("cluster_formation_message").asText();
-            if (self.isMissingNode()) {
+            if (!selfById.has(entry.path("node_id").asText())) {
                 continue;
             }
             if (message.startsWith(UNHEALTHY)) {
-                long free = self.at("/fs/total/available_in_bytes").asLong(-1);
+                long free = answer(DISK).at("/nodes/fs/available_in_bytes").asLong(-1);
                 return new NodeHealth(
                         free >= 0 && free < FULL_BELOW_BYTES ? State.VOLUME_FULL : State.VOLUME_FAILS,
                         firstClause(message.substring(UNHEALTHY.length())));

@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,7 +79,7 @@ class ReadinessProbeTest {
     void silentNodeIsUnreadyWithinThirtySeconds(String version) {
         Probe probe = RenderedPod.of(version, "").elasticsearch().getReadinessProbe();
 
-        assertThat(probe.getFailureThreshold() * (probe.getPeriodSeconds() + probe.getTimeoutSeconds()))
+        assertThat(probe.getPeriodSeconds() + probe.getFailureThreshold() * probe.getTimeoutSeconds())
                 .isLessThan(30);
     }
 
@@ -93,6 +95,19 @@ class ReadinessProbeTest {
             assertThat(answered.waitFor()).isZero();
             assertThat(probe.start().waitFor()).as("only the kernel accepts").isOne();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"abc, 0, 0", "_na_, 0, 1", "none, 28, 28"})
+    void scriptKeepsAMemberWhoseManagementThreadsAreBusy(String uuid, int ofCurl, int ofProbe, @TempDir Path root)
+            throws IOException, InterruptedException {
+        ScriptInFolder probe = new ScriptInFolder(root, "ready.sh");
+        probe.write("mnt/shardwright/revision/scheme", "https");
+        probe.command(
+                "curl",
+                "case \"$*\" in *master_node) exit 28;; esac; echo '{\"cluster_uuid\":\"" + uuid + "\"}'; exit " + ofCurl);
+
+        assertThat(probe.run()).isEqualTo(ofProbe);
     }
 
     private static Pod pod(PodTemplateSpec template) {

@@ -107,12 +107,26 @@ class SickNodesTest {
     @EnumSource(names = {"NO_MASTER", "ANSWERS"})
     void restartThatWaitsForALastingOutageGetsTheCommand(State state) {
         Scene scene = answering(alone(FailureKind.NO_MASTER), state, 0).changed();
-        ReconcileResult report = ReconcileResultBuilder.builder(Reports.of(scene))
-                .unattendedSince(Map.of(Finding.CLUSTER, NOW.minus(Outage.LIMIT)))
-                .build();
+        ReconcileResult report = afterTheLimit(scene);
 
         assertNoFinding(scene);
         assertThat(Reports.text(report, "Stalled")).startsWith(UNHEALTHY).contains("delete pod es-all-0`");
+    }
+
+    @Test
+    void survivorIsNotBlamedForMissingMasters() {
+        Scene scene = Scene.running("all 3 master,data")
+                .pod(NODE, Pods::running)
+                .facts(alone(FailureKind.NO_MASTER).observe().elasticsearch());
+
+        assertThat(SickNodes.of(afterTheLimit(answering(scene, State.NO_MASTER, 90).changed())))
+                .isEmpty();
+    }
+
+    private static ReconcileResult afterTheLimit(Scene scene) {
+        return ReconcileResultBuilder.builder(Reports.of(scene))
+                .unattendedSince(Map.of(Finding.CLUSTER, NOW.minus(Outage.LIMIT)))
+                .build();
     }
 
     private static void assertNoFinding(Scene scene) {

@@ -27,15 +27,23 @@ class NodeHealthReaderTest {
     private final Map<String, Reply<JsonNode>> replies = new HashMap<>(Map.of(
             NodeHealthReader.ROOT, answer("name: a"),
             NodeHealthReader.MASTER, Reply.failure(FailureKind.NO_MASTER, "503"),
-            NodeHealthReader.DISK, answer("nodes: {own: {name: a}}")));
+            NodeHealthReader.SELF, answer("nodes: {own: {name: a}}")));
 
     @ParameterizedTest
     @CsvSource({"5000000000, VOLUME_FAILS", "null, VOLUME_FAILS", "0, VOLUME_FULL", "20480, VOLUME_FULL"})
     void freeSpaceTellsAFullVolumeFromOneThatFails(String free, State state) {
         report(UNHEALTHY, "waits");
-        replies.put(NodeHealthReader.DISK, answer("nodes: {own: {fs: {total: {available_in_bytes: " + free + "}}}}"));
+        replies.put(NodeHealthReader.DISK, answer("nodes: {fs: {available_in_bytes: " + free + "}}"));
 
         assertThat(read()).isEqualTo(new NodeHealth(state, "health check failed on [/data]"));
+    }
+
+    @Test
+    void volumeWithoutStatisticsFails() {
+        report("this node is unhealthy: health check failed due to broken node lock", "waits");
+        replies.put(NodeHealthReader.DISK, answer("{}"));
+
+        assertThat(read().state()).isEqualTo(State.VOLUME_FAILS);
     }
 
     @Test
@@ -49,7 +57,8 @@ class NodeHealthReaderTest {
     void versionWithoutTheReportStillSaysThatItHasNoMaster() {
         replies.put(NodeHealthReader.REPORT, Reply.failure(FailureKind.UNEXPECTED, "405"));
 
-        assertThat(read()).isEqualTo(new NodeHealth(State.NO_MASTER));
+        assertThat(read().state()).isEqualTo(State.NO_MASTER);
+        assertThat(read().explanation()).contains("its log", "volume");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan.problems;
 
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.OwnAnswer;
 import dev.shardwright.cluster.resources.ReadinessProbe;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,11 +32,25 @@ public final class SickNodeRule {
 
     private SickNodeRule() {}
 
-    public static boolean servesNothing(Pod pod, ElasticsearchFacts facts, Instant now) {
-        return fault(pod, facts, now)
-                .filter(fault -> fault != Fault.MAY_HANG
-                        && isCertain(fault, facts.ownAnswerOf(pod).orElseThrow()))
-                .isPresent();
+    /**
+     * Whether a pending restart needs no master. A node with a full volume may not start again, and another version cannot
+     * be taken back.
+     *
+     * @param version the version that the new pod would run
+     * @param growsVolume whether the restart lets the file system grow
+     */
+    public static boolean allowsRestart(
+            Pod pod, String version, boolean growsVolume, ElasticsearchFacts facts, Instant now) {
+        Optional<Fault> fault = fault(pod, facts, now);
+        if (fault.isEmpty() || !version.equals(Observation.versionOf(pod.getMetadata()))) {
+            return false;
+        }
+        return switch (fault.get()) {
+            case VOLUME_FAILS -> true;
+            case VOLUME_FULL -> growsVolume;
+            case HANGS -> facts.ownAnswerOf(pod).orElseThrow().lasts();
+            case MAY_HANG -> false;
+        };
     }
 
     /** The time that a node gets to stop; empty for the grace period of its pod. */

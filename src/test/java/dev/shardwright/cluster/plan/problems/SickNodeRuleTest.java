@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SickNodeRuleTest {
     @ParameterizedTest
-    @EnumSource(names = {"VOLUME_FAILS", "VOLUME_FULL", "SILENT"})
+    @EnumSource(names = {"VOLUME_FAILS", "SILENT"})
     void nodeThatServesNothingRestartsWithoutAMasterButOnlyOnRequest(State state) {
         Scene scene = answering(alone(FailureKind.NO_MASTER), state, 50);
 
@@ -39,6 +39,18 @@ class SickNodeRuleTest {
     @EnumSource
     void failedPollProvesNothing(FailureKind failure) {
         assertWaits(alone(failure));
+    }
+
+    @Test
+    void nodeWithAFullVolumeMayNotStartAgain() {
+        assertWaits(answering(alone(FailureKind.NO_MASTER), State.VOLUME_FULL, 50));
+    }
+
+    @Test
+    void noUpgradeBeginsWithoutAMaster() {
+        Scene upgrade = alone(FailureKind.NO_MASTER).version("8.19.0", "8.19.21");
+
+        assertThat(answering(upgrade, State.VOLUME_FAILS, 50).replaced()).isEmpty();
     }
 
     @Test
