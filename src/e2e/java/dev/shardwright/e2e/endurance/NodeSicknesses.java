@@ -20,17 +20,17 @@ record NodeSicknesses(Installation shop, Cleanup cleanup) {
 
     String hang(PodProcesses node) {
         node.freeze();
-        return cure(node, "a node that hangs", Duration.ZERO);
+        return cure(node, "a node that hangs", "hangs", Duration.ZERO);
     }
 
     String makeVolumeReadOnly(PodProcesses node) {
         node.makeVolumeReadOnly();
-        return cure(node, "a read-only volume", VOLUME_CHECK);
+        return cure(node, "a read-only volume", "cannot write to its volume", VOLUME_CHECK);
     }
 
-    private String cure(PodProcesses node, String fault, Duration unnoticed) {
-        Pattern advice = Pattern.compile("^NodeUnhealthy %1$s: .*?(kubectl -n %2$s delete pod %1$s( --[a-z0-9=-]+)*)"
-                .formatted(node.pod(), shop.api().namespace()));
+    private String cure(PodProcesses node, String fault, String cause, Duration unnoticed) {
+        Pattern advice = Pattern.compile("^NodeUnhealthy %1$s: .*%3$s.*?(kubectl -n %2$s delete pod %1$s( --[a-z0-9=-]+)*)"
+                .formatted(node.pod(), shop.api().namespace(), cause));
         AtomicReference<Optional<String>> command = new AtomicReference<>();
         cleanup.after(
                 () -> {
