@@ -13,4 +13,4 @@ spec:
     pathStyleAccess: true
     credentials: {type: Static, secretName: keys}
   # Snapshots and restores take some seconds, so that faults meet them.
-  settings: {max_snapshot_bytes_per_sec: 16kb, max_restore_bytes_per_sec: 128kb}
+  settings: {max_snapshot_bytes_per_sec: 48kb, max_restore_bytes_per_sec: 256kb}
