@@ -70,6 +70,10 @@ final class EventLoop {
     /** Checks that the operator writes nothing for a cluster that has converged. */
     private void quiet() {
         advance(QUIET / 4);
+        if (world.resource().live().getStatus().health().equals("yellow")) {
+            // The operator asks about a replica only after it has waited for a while, and then writes its advice.
+            advance(QUIET);
+        }
         int before = world.kubernetes().writes() + world.operator().statusWrites();
         advance(QUIET);
         int after = world.kubernetes().writes() + world.operator().statusWrites();
