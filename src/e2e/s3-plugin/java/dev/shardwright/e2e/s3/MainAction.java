@@ -5,6 +5,7 @@ import java.util.List;
 import org.elasticsearch.Build;
 import org.elasticsearch.action.admin.cluster.state.ClusterStateRequest;
 import org.elasticsearch.action.admin.cluster.state.ClusterStateResponse;
+import org.elasticsearch.action.support.master.MasterNodeReadRequest;
 import org.elasticsearch.client.internal.node.NodeClient;
 import org.elasticsearch.core.TimeValue;
 import org.elasticsearch.rest.BaseRestHandler;
@@ -30,6 +31,10 @@ final class MainAction extends BaseRestHandler {
     protected RestChannelConsumer prepareRequest(RestRequest request, NodeClient client) {
         ClusterStateRequest state =
                 new ClusterStateRequest(TimeValue.timeValueSeconds(30)).clear().metadata(true);
+        // Elasticsearch answers without a master. In version 9, this request is always local, and has another type.
+        if ((Object) state instanceof MasterNodeReadRequest<?> ofVersion8) {
+            ofVersion8.local(true);
+        }
         return channel -> client.admin().cluster().state(state, new RestBuilderListener<>(channel) {
             @Override
             public RestResponse buildResponse(ClusterStateResponse answer, XContentBuilder body) throws IOException {
