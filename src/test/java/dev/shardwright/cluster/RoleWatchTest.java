@@ -127,7 +127,7 @@ class RoleWatchTest {
     @Test
     void warningSurvivesARestartOfTheOperator() {
         cluster.setStatus(Serialization.unmarshal(
-                "conditions: [{type: CredentialsValid, status: 'False', message: 'other; spec.auth: the role reader is ignored'}]",
+                "conditions: [{type: CredentialsValid, status: 'False', reason: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]",
                 ElasticClusterStatus.class));
         run(Duration.ofMinutes(1));
         assertThat(warning()).isEqualTo("spec.auth: the role reader is ignored");
