@@ -1,5 +1,7 @@
 package dev.shardwright.cluster;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -124,10 +126,11 @@ class RoleWatchTest {
         assertThat(warning()).contains("reader");
     }
 
-    @Test
-    void warningSurvivesARestartOfTheOperator() {
+    @ParameterizedTest
+@ValueSource(strings = {"conditions: [{type: CredentialsValid, status: 'False', reason: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]", "findings: [{subject: HttpCertificateEnds, message: other}, {subject: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]"})
+ void warningSurvivesARestartOfTheOperator(String status) {
         cluster.setStatus(Serialization.unmarshal(
-                "conditions: [{type: CredentialsValid, status: 'False', reason: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]",
+                status,
                 ElasticClusterStatus.class));
         run(Duration.ofMinutes(1));
         assertThat(warning()).isEqualTo("spec.auth: the role reader is ignored");

@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.security;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import dev.shardwright.api.FindingStatus;
+import java.util.stream.Stream;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
@@ -32,11 +35,17 @@ public final class RoleWarning {
         return messages.isEmpty() ? Optional.empty() : Optional.of(warning(first(messages, ROLES_SHOWN, "; ")));
     }
 
-    /** The warning that the status has. It comes last, so the condition has its reason only if it has no other. */
+    /** The warning that the status has. One without findings has it by itself only if the condition has its reason. */
     public static Optional<Problem> reported(ElasticCluster cluster) {
-        return Conditions.find(cluster, ConditionType.CredentialsValid.name())
-                .filter(ConditionReason.RoleNotEffective::isOf)
-                .map(condition -> warning(condition.getMessage()));
+        return Stream.ofNullable(cluster.getStatus())
+                .flatMap(status -> status.findings().stream())
+                .filter(found -> ConditionReason.RoleNotEffective.name().equals(found.subject()))
+                .findFirst()
+                .map(FindingStatus::message)
+                .or(() -> Conditions.find(cluster, ConditionType.CredentialsValid.name())
+                        .filter(ConditionReason.RoleNotEffective::isOf)
+                        .map(Condition::getMessage))
+                .map(RoleWarning::warning);
     }
 
     private static Problem warning(String message) {

@@ -44,8 +44,8 @@ enum StatusCheck {
     Disruption(Kind.WAIT, Outage::current),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
-    Credentials(Kind.ADVICE, report -> Finding.advice(report.credentials().warnings().stream()
-            .map(warning -> "see the condition CredentialsValid: " + warning.reason()).distinct())),
+    Credentials(Kind.ADVICE, report -> report.credentials().warnings().stream()
+            .map(warning -> Finding.now(ConditionReason.ActionRecommended, warning.reason().name(), warning.message()))),
     Capacity(Kind.ADVICE, report -> Finding.advice(CapacityCondition.of(report).stream()
             .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
     Allocation(Kind.ADVICE, ShardFindings::advice),
