@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param tuning the temporary changes of the cluster; null if its settings are not known
  * @param recovery null unless it is an attempt of a recovery
  * @param warnings the {@link SideEffects} that the result names
- * @param rolledOver the overwritten indices that keep {@link SideEffects#ROLLED_OVER}
+ * @param keptSettings the settings that overwritten indices get back, by index
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -45,7 +45,7 @@ record Coverage(
         ClusterTuning tuning,
         RecoveryChanges recovery,
         List<String> warnings,
-        List<String> rolledOver) {
+        Map<String, Map<String, String>> keptSettings) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     static final Coverage PLAIN = CoverageBuilder.builder().build();
 
@@ -58,10 +58,10 @@ record Coverage(
         lifecycles = Copies.of(lifecycles);
         carried = Copies.of(carried);
         warnings = Copies.of(warnings);
-        rolledOver = Copies.of(rolledOver);
+        keptSettings = sorted(keptSettings);
     }
 
-    private static Map<String, String> sorted(Map<String, String> map) {
+    private static <T> Map<String, T> sorted(Map<String, T> map) {
         return Collections.unmodifiableMap(new TreeMap<>(Copies.of(map)));
     }
 

@@ -143,7 +143,7 @@ final class PreflightCheck {
         SideEffects effects = new SideEffects(spec, facts, chosen, inTheWay);
         Coverage coverage = chosen.coverage().toBuilder()
                 .warnings(effects.warnings(new StreamMembers(snapshot, counts), origins))
-                .rolledOver(effects.rolledOver())
+                .keptSettings(effects.keptSettings())
                 .build();
         notes.addAll(coverage.warnings());
         return result(chosen.with(coverage), missing, inTheWay, Optional.of(weight), notes);

@@ -186,9 +186,7 @@ record RestoreRecord(
         Map<String, Identity> opening = new TreeMap<>();
         closing.forEach(name -> opening.put(name, inTheWay.get(name)));
         Map<String, RestoredIndex> wanted = new TreeMap<>(Copies.of(made));
-        for (String name : coverage().rolledOver()) {
-            wanted.computeIfPresent(name, (same, index) -> index.with(SideEffects.ROLLED_OVER, "true"));
-        }
+        coverage().keptSettings().forEach((name, kept) -> wanted.computeIfPresent(name, (same, index) -> index.with(kept)));
         return new SettingsChange(wanted, opening, SettingsChange.Scope.All);
     }
 
@@ -248,9 +246,9 @@ record RestoreRecord(
             originals = Collections.unmodifiableMap(new TreeMap<>(originals));
         }
 
-        RestoredIndex with(String key, String value) {
+        RestoredIndex with(Map<String, String> more) {
             Map<String, String> settings = new TreeMap<>(originals);
-            settings.put(key, value);
+            settings.putAll(more);
             return new RestoredIndex(is, settings);
         }
     }

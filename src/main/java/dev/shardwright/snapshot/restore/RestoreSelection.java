@@ -88,12 +88,7 @@ final class RestoreSelection {
         if (!selects(stream) || isLeftToFeatures(stream)) {
             return;
         }
-        boolean isSystem = !snapshot.featureStates().isEmpty()
-                && (Features.isSystemStream(stream)
-                        || (stream.startsWith(".") && members.wasNotListed(stream))
-                        || facts.streams().stream()
-                                .anyMatch(s -> s.system() && s.name().equals(stream)));
-        if (isSystem) {
+        if (isSystem(stream)) {
             skipped.put(stream, Features.SYSTEM_STREAM);
         } else if (isUnwantedHiddenData(stream)) {
             skipped.put(stream, HIDDEN);
@@ -104,10 +99,20 @@ final class RestoreSelection {
         }
     }
 
+    private boolean isSystem(String stream) {
+        return !snapshot.featureStates().isEmpty()
+                && (Features.isSystemStream(stream)
+                        || (stream.startsWith(".") && members.wasNotListed(stream))
+                        || facts.streams().stream()
+                                .anyMatch(s -> s.system() && s.name().equals(stream)));
+    }
+
     private void selectIndex(String index) {
         List<String> own = members.streamsOf(index);
         if (!own.isEmpty() && streams.containsAll(own)) {
             ofStreams.add(index);
+        } else if (plainNames.contains(index) && own.stream().anyMatch(this::isSystem)) {
+            own.forEach(stream -> skipped.put(stream, Features.SYSTEM_STREAM));
         } else if (own.isEmpty() ? isSelectedIndex(index) : isSelectedMember(index, own)) {
             if (isMounted(index) && spec.mountedIndices() == RestoreSpec.MountedIndices.Skip) {
                 skipped.put(index, "it is mounted, and spec.mountedIndices is Skip");

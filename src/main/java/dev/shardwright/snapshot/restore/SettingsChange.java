@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
 import java.util.ArrayList;
@@ -98,11 +99,19 @@ record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Identity> o
         }
         Map<String, Optional<String>> changes = new TreeMap<>();
         made.originals().forEach((key, value) -> {
-            if (!Objects.equals(index.settings().get(key), value)) {
+            if (!Objects.equals(index.settings().get(key), value) && !movesEndBack(index, key, value)) {
                 changes.put(key, Optional.ofNullable(value));
             }
         });
         return changes;
+    }
+
+    /** Elasticsearch advances the end of a time series by itself, and refuses an earlier one. */
+    private static boolean movesEndBack(IndexDetails index, String key, String value) {
+        return key.equals(SideEffects.END_TIME)
+                && Timestamps.parse(index.settings().get(key))
+                        .flatMap(present -> Timestamps.parse(value).filter(present::isBefore))
+                        .isEmpty();
     }
 
     private static boolean isBlocked(IndexDetails index) {

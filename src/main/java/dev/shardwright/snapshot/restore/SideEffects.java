@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -18,7 +19,10 @@ import java.util.stream.Stream;
 /** What a restore of single indices means for their data streams and lifecycle policies. No count shows this. */
 record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, List<IndexDetails> overwritten) {
     /** Without this setting, ILM fails for an index that has rolled over since the snapshot. */
-    static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
+    private static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
+
+    /** With the value of the snapshot, no index of a time series would accept the timestamps since then. */
+    static final String END_TIME = "index.time_series.end_time";
 
     private static final String NONE = "none";
     private static final int LISTED = 3;
@@ -30,20 +34,27 @@ record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, 
                 + (index.startsWith(".fs-") ? ",\"failure_store\":true" : "") + "}}]}";
     }
 
-    /** The overwritten indices that ILM has rolled over, and that do not become write indices again. */
-    List<String> rolledOver() {
-        return overwritten.stream()
-                .filter(index -> keepsPolicies() && "true".equals(index.settings().get(ROLLED_OVER)))
-                .map(IndexDetails::name)
-                .filter(name -> !spec.includeAliases() || facts.streamOf(name).isPresent())
-                .toList();
+    /** The present settings that overwritten indices get back, by index. */
+    Map<String, Map<String, String>> keptSettings() {
+        Map<String, Map<String, String>> kept = new TreeMap<>();
+        for (IndexDetails index : overwritten) {
+            boolean isMember = facts.streamOf(index.name()).isPresent();
+            boolean staysRolledOver = keepsPolicies() && (isMember || !spec.includeAliases());
+            index.settings().forEach((key, value) -> {
+                if ((key.equals(ROLLED_OVER) && staysRolledOver) || (key.equals(END_TIME) && isMember)) {
+                    kept.computeIfAbsent(index.name(), first -> new TreeMap<>()).put(key, value);
+                }
+            });
+        }
+        return kept;
     }
 
     /** Sentences for the result of the Restore. A copy under another name is meant to stand alone. */
     List<String> warnings(StreamMembers members, Map<String, IndexOrigin> origins) {
         return spec.rename() != null
                 ? List.of()
-                : Stream.concat(outsideStreams(members).stream(), changedPolicies(origins).stream())
+                : Stream.of(outsideStreams(members), changedPolicies(origins), earlyExpiry())
+                        .flatMap(Optional::stream)
                         .toList();
     }
 
@@ -87,6 +98,24 @@ record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, 
                 ? Optional.empty()
                 : Optional.of("The restore changes index.lifecycle.name, which decides about rollover and deletion: "
                         + ShortList.of(changes, LISTED));
+    }
+
+    /** An index has rolled over since the snapshot if that lacks the next one. */
+    private Optional<String> earlyExpiry() {
+        Set<String> stored = Set.copyOf(facts.snapshot().orElseThrow().indices());
+        List<String> early = new ArrayList<>();
+        for (DataStreamInfo stream : facts.streams()) {
+            for (int next = 1; next < stream.indices().size(); next++) {
+                String index = stream.indices().get(next - 1);
+                if (stream.managed() && chosen.targets().containsKey(index) && !stored.contains(stream.indices().get(next))) {
+                    early.add(index);
+                }
+            }
+        }
+        return early.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The data_retention of " + ShortList.of(early, LISTED) + " counts from its creation after"
+                        + " the restore, so it ends early: set index.lifecycle.origination_date to the time of its rollover");
     }
 
     private boolean keepsPolicies() {

@@ -37,8 +37,8 @@ record TestCopyPolicy() implements RestorePolicy {
     public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         return progress.firstFailure().or(() -> progress.setback()
                 .map(why ->
-                        "the test was ended, so that its copy does not keep the cluster red. This says nothing about the"
-                                + " snapshot: " + ErrorText.steady(why)));
+                        ErrorText.steady(why) + ". The test was ended, so that its copy does not keep the cluster red."
+                                + " This says nothing about the snapshot"));
     }
 
     /** The copies have a mark from their creation, so none is missed. */

@@ -153,6 +153,40 @@ class RestoreInPlaceTest {
         assertThat(index("orders").settings).containsEntry("index.lifecycle.indexing_complete", "true");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTimeSeriesKeepsItsLaterEnd(boolean isLaterNow) {
+        String early = "2026-05-01T11:35:00.000Z";
+        String late = "2026-05-01T14:35:00.000Z";
+        overwrite(OLD);
+        world.cluster.stored.get(OLD).settings.put(SideEffects.END_TIME, isLaterNow ? early : late);
+        index(OLD).settings.put(SideEffects.END_TIME, isLaterNow ? late : early);
+
+        world.endsWith("Verified");
+
+        assertThat(index(OLD).settings).containsEntry(SideEffects.END_TIME, late);
+    }
+
+    @Test
+    void theResultNamesAnIndexThatExpiresEarly() {
+        overwrite(OLD + ", " + WRITE);
+        world.cluster.streams.clear();
+        world.cluster.streams.add(new DataStreamInfo("events", List.of(OLD, WRITE, LATER), List.of(), false, false, true));
+
+        assertThat(world.endsWith("Verified")).contains("data_retention of " + WRITE + " counts from its creation");
+    }
+
+    @Test
+    void anIndexOfASystemDataStreamIsLeftOut() {
+        String index = ".ds-.fleet-actions-results-2026.05.01-000001";
+        overwrite("orders, " + index);
+        world.store(".security-7", 1).system = true;
+        world.store(index, 1);
+        world.stored().streams.add(new DataStreamInfo(".fleet-actions-results", List.of(index), List.of(), true, true));
+
+        assertThat(world.endsWith("Verified")).contains("Not restored: .fleet-actions-results");
+    }
+
     @Test
     void theResultNamesAPolicyThatChanges() {
         overwrite(WRITE);
