@@ -17,7 +17,8 @@ public final class OriginRule {
     private static final Predicate<Link> CORRUPT = is("CorruptIndex");
 
     private static final Predicate<Link> OF_NODE = ON_NODE.and(is("AccessDenied")
-                    .or(says("Input/output error|Read-only file system|No space left|checksum failed|codec (header|footer)")))
+                    .or(says("Input/output error|Read-only file system|No space left"))
+                    .or(says("(checksum|verification) failed|codec (header|footer)")))
             .or(is("CircuitBreaking|OutOfMemory|NodeClosed|TranslogCorrupted"))
             .or(says("Too many open files"));
 

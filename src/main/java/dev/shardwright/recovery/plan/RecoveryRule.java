@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -47,10 +46,6 @@ public record RecoveryRule(
     private static final String SUCCEEDED = "Succeeded";
     private static final String GIVE_UP =
             ". To serve clients without the missing data, remove spec.restoreFrom: lifecycle policies then run on the restored indices";
-
-    /** A clause that advises a field of a Restore, up to the end of its sentence. spec.restoreFrom cannot set those. */
-    private static final Pattern ADVICE_FOR_RESTORES = Pattern.compile(
-            "[.:,;] [^.:,;]+((: )?spec[.](?!version|update|nodePools|restoreFrom)|new Restore).*?(?=[.;] |$)");
 
     /** No phase is stored: each follows from the resources, so a new process continues in the same one. */
     private enum Phase {
@@ -251,7 +246,7 @@ public record RecoveryRule(
 
     private static String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
         return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
-                + " was not restored: " + ShortText.of(withoutAdvice(result(failed)), 650)
+                + " was not restored: " + ShortText.of(result(failed), 650)
                 + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
                 + name(failed)
                 + (choice.alternatives().isEmpty()
@@ -294,12 +289,8 @@ public record RecoveryRule(
         RestoreStatus status = Objects.requireNonNullElseGet(restore.getStatus(), RestoreStatus::none);
         String message = (status.percent() == null ? "" : status.percent() + " % of ") + "snapshot "
                 + restore.getSpec().snapshot() + (status.eta() == null ? "" : ", about " + status.eta() + " left")
-                + ": " + withoutAdvice(Objects.requireNonNullElse(status.waitingFor(), result(restore)));
+                + ": " + Objects.requireNonNullElse(status.waitingFor(), result(restore));
         return step(State.Restoring, name(restore), message, isStalled(Conditions.in(restore)));
-    }
-
-    private static String withoutAdvice(String message) {
-        return ADVICE_FOR_RESTORES.matcher(message).replaceAll("");
     }
 
     private static String result(Restore restore) {

@@ -130,7 +130,8 @@ record ReadCheck(
                 diagnosis.reason(),
                 "the snapshots cannot be read: " + diagnosis.message()
                         + ". If files in the storage location were deleted,"
-                        + " put them back, or delete the damaged snapshot. Elasticsearch reads the location anew when the"
+                        + " put them back. Delete the damaged snapshot only after you have restored what no other snapshot has."
+                        + " Elasticsearch reads the location anew when the"
                         + " repository is registered again: DELETE /_snapshot/" + found.name()
                         + " deletes no snapshot");
     }

@@ -55,9 +55,11 @@ record RestoreEvidence(
             }
         } else if (why.type().equals("snapshot_exception")) {
             unreadable(origin, indices, ErrorText.of(why));
+            RestorePolicy policy = RestorePolicy.of(run.resource());
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
-                    origin.explain("nothing was restored: " + ErrorText.of(why)) + ". To try again, create a new Restore");
+                    origin.explain("nothing was restored: " + ErrorText.of(why)) 
+                            + (policy.isIsolated() || policy.isAttempt() ? "" : ". To try again, create a new Restore"));
         }
     }
 

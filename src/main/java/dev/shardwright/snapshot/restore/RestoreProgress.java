@@ -129,7 +129,10 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     /** The error of a node that has tried to restore a shard. */
     record ShardError(ErrorOrigin origin, String text) {
         String explain() {
-            return origin.explain(NOT_RESTORED + text);
+            return origin.explain(NOT_RESTORED + text)
+                    + (origin.needsAnotherRead()
+                            ? ". Retention waits until the data was read (docs/damaged-backups.md#a-read-has-failed)"
+                            : "");
         }
     }
 

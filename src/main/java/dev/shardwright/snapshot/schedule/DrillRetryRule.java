@@ -16,7 +16,7 @@ final class DrillRetryRule {
     /** When the next added drill is due; empty if there is none before the next regular one. */
     static Optional<Instant> next(ScheduleView view, RecordedTimes times, Cron cron, Instant now) {
         Optional<Instant> failed = view.repository().flatMap(FailedReadRule::time);
-        if (failed.isEmpty() || view.drills().stream().anyMatch(DrillRun::isInProgress)) {
+        if (failed.isEmpty() || view.newestGood().isEmpty() || view.drills().stream().anyMatch(DrillRun::isInProgress)) {
             return Optional.empty();
         }
         Instant regular = cron.last(now).orElse(Instant.MIN);

@@ -2,14 +2,20 @@ package dev.shardwright.elasticsearch.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.shardwright.elasticsearch.cluster.IndexShards.Unassigned;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo.FailedShard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OriginRuleTest {
@@ -33,6 +39,28 @@ class OriginRuleTest {
     /** The form of version 7. */
     private static String nested(String index, String cause) {
         return (STEP + "RecoveryFailedException[" + RECOVERY + "]; nested: %2$s; ").formatted(index, cause);
+    }
+
+    /** Real nodes gave these errors after a file was removed, cut or changed. Most frames are left out. */
+    static List<String> recorded() throws IOException {
+        return Files.readAllLines(Path.of("src/test/resources/snapshot-errors.jsonl"));
+    }
+
+    @ParameterizedTest(name = "line {index}")
+    @MethodSource("recorded")
+    void errorOfARealNode(String line) throws IOException {
+        JsonNode error = new JsonMapper().readTree(line);
+        assertThat(originOf(error)).as(error.get("case").asText()).hasToString(error.get("origin").asText());
+    }
+
+    private static ErrorOrigin originOf(JsonNode error) {
+        if (error.has("refusal")) {
+            RawError answer = RawError.of(error.at("/refusal/status").asInt(), error.get("refusal").toString());
+            return OriginRule.ofRefusal(ErrorResponse.of(answer).orElseThrow());
+        }
+        return error.has("restore")
+                ? OriginRule.ofRestore(error.get("restore").asText())
+                : OriginRule.ofSnapshot(error.get("snapshot").asText());
     }
 
     /** These texts are written after those of the storage clients. The first two columns are for a restore and a snapshot. */

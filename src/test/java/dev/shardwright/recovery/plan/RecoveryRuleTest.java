@@ -213,21 +213,6 @@ class RecoveryRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            no node. Add nodes, or restore without these settings: spec.ignoreIndexSettings: [a.b, c] | no node. Add nodes
-            a is mounted. Add its repository, or set spec.mountedIndices to Skip; b is red            | a is mounted. Add its repository; b is red
-            a lacks shards: set spec.partial to true, or select others in spec.indices               | a lacks shards
-            a exists. Delete it. Then create a new Restore                                           | a exists. Delete it
-            pods get unready. Change spec.update.restartTrigger                                      | pods get unready. Change spec.update.restartTrigger
-            """)
-    void advisesNoFieldOfARestore(String result, String shown) {
-        SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
-        end(next(repository), "False", "CountMismatch");
-        restores.getFirst().getStatus().conditions().getFirst().setMessage(result);
-        assertThat(next(repository).status().message()).contains("not restored: " + shown + ". To try again");
-    }
-
-    @ParameterizedTest
     @CsvSource({"ClusterNotFormed, false", "CheckingLocation, false", "ClusterRestoring, true", "BucketMissing, true"})
     void attemptWaitsUntilOtherRepositoriesWereTried(String reason, boolean starts) {
         SnapshotRepository other = repository(false, reason, "");

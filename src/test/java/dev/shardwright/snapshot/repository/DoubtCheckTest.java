@@ -9,12 +9,14 @@ import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.fakes.FakeRepositoryStatuses;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.verification.PackedJson;
+import dev.shardwright.trust.DoubtRule;
 import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.trust.TrustRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -26,6 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +71,21 @@ class DoubtCheckTest {
         cluster.clock.advance(Duration.ofMinutes(11));
         world.reconcile();
         return TrustRule.ofNext(world.resource).level();
+    }
+
+    @Test
+    void failedReadOutlivesTheOperatorAndEndsWithItsStorage() {
+        DoubtRule.Source source = new DoubtRule.Source("new", Instant.EPOCH, Optional.empty());
+        new Evidence(new FakeRepositoryStatuses(List.of(world.resource)), world.resource, Optional.empty())
+                .addFailedRead(new DoubtRule.Damage("Restore r", Instant.EPOCH, source, Set.of("a"), "an error"));
+        world.restartOperator();
+        assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
+        assertThat(world.resource.getStatus().failedRead()).isNotNull();
+
+        Doubt ofAnother = world.resource.getStatus().failedRead().toBuilder().uuid("another").build();
+        world.resource.setStatus(world.resource.getStatus().toBuilder().failedRead(ofAnother).build());
+        afterCheck();
+        assertThat(world.resource.getStatus().failedRead()).isNull();
     }
 
     @Test

@@ -3,13 +3,17 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.elasticsearch.answer.Done;
+import dev.shardwright.elasticsearch.answer.Outcome;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.fakes.FakeIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RestoreEvidenceTest {
-    private final RestoreWorld world = new RestoreWorld(new CheckedCluster());
+    private RestoreWorld world = new RestoreWorld(new CheckedCluster());
 
     /** The errors are those of the indices a and b. */
     private String failWith(String... errors) {
@@ -41,6 +45,26 @@ class RestoreEvidenceTest {
         String message = failWith(error);
         assertThat(repository().doubt()).isNull();
         assertThat(message).startsWith(cause).contains("shard 0 of a");
+        assertThat(repository().failedRead() != null).isEqualTo(isReadAgain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "corrupt_state_exception, checksums do not match, Refused, true, false",
+        "snapshot_exception, failed to read global metadata, RestoreFailed, false, true",
+        "snapshot_exception, Connection reset, RestoreFailed, false, false",
+        "snapshot_restore_exception, cannot restore index [corrupt_index], Refused, false, false"
+    })
+    void refusalHasAnOriginToo(String type, String text, String reason, boolean isInDoubt, boolean isReadAgain) {
+        world = new RestoreWorld(new CheckedCluster() {
+            @Override
+            public Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore) {
+                return refused(500, type, text);
+            }
+        });
+        world.storeTwoIndices();
+        world.endsWith(reason);
+        assertThat(repository().doubt() != null).isEqualTo(isInDoubt);
         assertThat(repository().failedRead() != null).isEqualTo(isReadAgain);
     }
 
