@@ -25,19 +25,29 @@ public record ErrorResponse(int status, String type, String reason, List<String>
     /** Some servers answer 500 with these types although the request is not valid. */
     private static final Set<String> OF_THE_REQUEST = Set.of("illegal_argument_exception", "illegal_state_exception");
 
+    private static final Pattern OF_STORAGE = Pattern.compile(
+            "((amazon_)?s3|(blob_)?storage|invalid_object_state|corrupt_state|access_denied|i_o)_exception");
+
     /** Reads an error; empty if it is a failure that does not depend on the request. */
     public static Optional<ErrorResponse> of(RawError error) {
         if (error.isUnsupported()) {
             return Optional.of(ofUnknown(error));
         }
         return error.type()
-                .filter(type -> isRefusal(error.status(), type, error.reason()))
                 .map(type -> new ErrorResponse(
                         error.status(),
                         type,
                         PlainText.of(error.reason()),
                         causes(error.json()),
-                        NodeError.in(error.reason())));
+                        NodeError.in(error.reason())))
+                .filter(found -> isRefusal(error.status(), found.type, error.reason()) || found.isUnreadableFile());
+    }
+
+    /** Whether the storage has denied a file, or gave a damaged one. For index metadata, no exception of snapshots wraps this. */
+    public boolean isUnreadableFile() {
+        return status == 500
+                && OF_STORAGE.matcher(type).matches()
+                && Set.of(ErrorOrigin.REPOSITORY, ErrorOrigin.CREDENTIALS).contains(OriginRule.ofRefusal(this));
     }
 
     /**
@@ -75,7 +85,6 @@ public record ErrorResponse(int status, String type, String reason, List<String>
     private static boolean isOfSnapshots(String type) {
         return type.startsWith("repository_")
                 || type.startsWith("snapshot_")
-                || type.equals("corrupt_state_exception")
                 || type.equals("concurrent_snapshot_execution_exception");
     }
 

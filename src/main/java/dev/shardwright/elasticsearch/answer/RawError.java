@@ -23,7 +23,7 @@ public record RawError(
      * Elasticsearch names errors after the classes of its exceptions. A text of any other server is never shown: users
      * choose the addresses of external clusters, and could read answers of internal services by the status.
      */
-    private static final Pattern TYPE = Pattern.compile("[a-z_]{1,64}_(exception|error)");
+    private static final Pattern TYPE = Pattern.compile("([a-z_]{1,64}|(amazon_)?s3)_(exception|error)");
 
     public static RawError of(int status, String body) {
         JsonNode all = parsed(body);

@@ -53,7 +53,7 @@ record RestoreEvidence(
             if (!isDeleted()) {
                 unreadable(origin, indices, ErrorText.of(why));
             }
-        } else if (why.type().equals("snapshot_exception")) {
+        } else if (why.type().equals("snapshot_exception") || why.isUnreadableFile()) {
             unreadable(origin, indices, ErrorText.of(why));
             RestorePolicy policy = RestorePolicy.of(run.resource());
             throw new FailedException(

@@ -121,6 +121,18 @@ class OriginRuleTest {
                 .containsOnly(ErrorOrigin.UNKNOWN);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "amazon_s3_exception, Status Code: 403; Error Code: InvalidObjectState, REPOSITORY",
+        "s3_exception, Status Code: 403, CREDENTIALS",
+        "access_denied_exception, /backups/indices/u/meta-x.dat, CREDENTIALS",
+        "s3_exception, Status Code: 503,"
+    })
+    void unwrappedErrorAboutAFileIsARefusal(String type, String reason, ErrorOrigin origin) {
+        RawError answer = RawError.of(500, "{\"error\": {\"type\": \"%s\", \"reason\": \"%s\"}}".formatted(type, reason));
+        assertThat(ErrorResponse.of(answer).map(OriginRule::ofRefusal)).isEqualTo(Optional.ofNullable(origin));
+    }
+
     @Test
     void causeCountsAlsoIfTheTextIsCutBeforeIt() {
         String reason = "IOException[" + "x".repeat(9_000) + "]; nested: CorruptStateException[footer]";

@@ -51,6 +51,7 @@ class RestoreEvidenceTest {
     @ParameterizedTest
     @CsvSource({
         "corrupt_state_exception, checksums do not match, Refused, true, false",
+        "access_denied_exception, /backups/indices/u/meta-x.dat, RestoreFailed, false, true",
         "snapshot_exception, failed to read global metadata, RestoreFailed, false, true",
         "snapshot_exception, Connection reset, RestoreFailed, false, false",
         "snapshot_restore_exception, cannot restore index [corrupt_index], Refused, false, false"
