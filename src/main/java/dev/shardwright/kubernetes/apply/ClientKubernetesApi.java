@@ -1,13 +1,14 @@
 package dev.shardwright.kubernetes.apply;
 
 import dev.shardwright.kubernetes.cache.TrimmedItemStore;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,9 +108,15 @@ public final class ClientKubernetesApi implements KubernetesApi {
 
     @Override
     public void deleteWithin(Pod pod, Duration gracePeriod) {
-        // The client's interface for a locked version has no grace period, but its implementation has.
-        var locked = (Resource<?>) client.resource(pod).lockResourceVersion(pod.getMetadata().getResourceVersion());
-        locked.withGracePeriod(gracePeriod.toSeconds()).delete();
+        // The typed client cannot combine a precondition with a grace period.
+        ObjectMeta metadata = pod.getMetadata();
+        client.raw(
+                "/api/v1/namespaces/" + metadata.getNamespace() + "/pods/" + metadata.getName(),
+                "DELETE",
+                new DeleteOptionsBuilder()
+                        .withNewPreconditions(metadata.getResourceVersion(), metadata.getUid())
+                        .withGracePeriodSeconds(gracePeriod.toSeconds())
+                        .build());
     }
 
     @Override
