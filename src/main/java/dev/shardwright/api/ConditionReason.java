@@ -121,7 +121,7 @@ public enum ConditionReason implements Reason {
             "True",
             "the cluster is red or a change waits for shards, and Elasticsearch does not allocate them: because of a setting, a filter,"
                     + " a disk watermark, too many failures, or because no copy is left",
-            "the message names the setting, or quotes the allocation explanation. See [ShardsStuck](runbooks/ShardsStuck.md)"),
+            "the message has the cause. See [ClusterRed](runbooks/ClusterRed.md) for a red cluster, and otherwise [ShardsStuck](runbooks/ShardsStuck.md)"),
     RequestRefused(
             Stalled,
             "True",
@@ -276,7 +276,7 @@ public enum ConditionReason implements Reason {
             Ready,
             "False",
             "primary shards are missing",
-            "see `GET _cluster/allocation/explain`. If nodes are missing, first make them available again"),
+            "if nodes are missing, first make them available again. See [ClusterRed](runbooks/ClusterRed.md)"),
     Hibernating(Ready, "False", "`spec.hibernate` is true, and the nodes are being stopped", Help.WAKE),
     Hibernated(Set.of(Ready, Reconciling), "False", "`spec.hibernate` is true, and no node runs", Help.WAKE),
     Stopped(

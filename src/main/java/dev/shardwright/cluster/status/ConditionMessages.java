@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.observation.NodeCondition;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -115,7 +116,7 @@ final class ConditionMessages {
     }
 
     private static String missingPrimaries(Known known) {
-        String missing = "primary shards are missing (" + known.health().unassignedShards() + " unassigned, "
+        String missing = "primary shards are missing (copies, with replicas: " + known.health().unassignedShards() + " unassigned, "
                 + known.health().initializingShards() + " starting)";
         return known.explanation()
                 .map(explanation -> explanation.text() + "; " + missing)
@@ -149,7 +150,7 @@ final class ConditionMessages {
             case Absent -> "no pod yet";
             case Scheduling -> "waiting for a host";
             case Starting -> "starting";
-            case Joining -> "running, but not ready yet";
+            case Joining -> node.view().pod().filter(NodeCondition::hasBeenReady).isPresent() ? "running, but no longer ready" : "running, but not ready yet";
             case Unready -> "another container is not ready";
             case Member -> "in the cluster";
             case Failing -> "failing";

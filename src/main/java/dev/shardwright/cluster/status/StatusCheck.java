@@ -87,7 +87,7 @@ enum StatusCheck {
                         ? earlier.kind == Kind.CAUSE_OF_OUTAGE
                         : earlier.kind != Kind.CAUSE && found.subjects().contains(subject);
             case STANDSTILL -> true;
-            case WAIT -> earlier.kind != Kind.CAUSE;
+            case WAIT -> earlier.kind != Kind.CAUSE || found.reason() == ConditionReason.NodeSuspended;
             case ADVICE -> this == Allocation && found.reason() == ConditionReason.ShardsNotAllocated;
         };
     }
