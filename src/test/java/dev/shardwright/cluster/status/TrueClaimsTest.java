@@ -58,7 +58,7 @@ class TrueClaimsTest {
         Problem expired = new Problem(ConditionReason.HttpCertificateExpired, "it has expired");
         assertThat(text(with(List.of(), List.of(expired)), "Stalled"))
                 .startsWith("False ActionRecommended")
-                .contains("CredentialsValid");
+                .contains("it has expired");
     }
 
     @ParameterizedTest
