@@ -708,7 +708,7 @@ class KubectlPluginTest {
                 - {type: Stalled, status: "True", reason: NoRoomForShards, message: no other node can take it, lastTransitionTime: "2026-01-01T00:00:00Z"}
                 plan:
                 - {node: es-node-0, intent: Keep, state: Member, message: "ReplaceVolume: no other node can take it"}
-                - {node: es-node-1, intent: Keep, state: Member, message: "Drained: other nodes have all of its data"}
+                - {node: es-node-1, intent: Keep, state: Member, drained: true, message: "Drained: other nodes have all of its data"}
                 """);
         for (String node : List.of("es-node-0", "es-node-1")) {
             create("""

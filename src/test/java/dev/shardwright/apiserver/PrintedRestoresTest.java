@@ -44,8 +44,9 @@ class PrintedRestoresTest {
                 esac""");
         program("curl", """
                 while [ "$1" != -o ]; do shift; done
-                case $* in *routing_table*) file=shards ;; *_cat*) file=indices ;; */%62/*) file=snapshots ;; esac
+                case $* in *routing_table*) file=shards ;; *_cat/repo*) file=repositories ;; *_cat*) file=indices ;; */%62/*) file=snapshots ;; esac
                 if [ -n "$file" ]; then cp "$file" "$2" && printf 200; else printf 500; fi""");
+        answer("repositories", "[{'id':'b'}]");
         create("ElasticCluster", "es", """
                 spec:
                   version: 9.5.3
@@ -111,6 +112,25 @@ class PrintedRestoresTest {
                 .contains("is in doubt", "down cannot be read", "It is not known whether")
                 .doesNotContain("kind: Restore");
         assertThat(plugin("snapshots", "b")).containsPattern("s2 .* IN_DOUBT +1 +orders");
+    }
+
+    @Test
+    void otherRepositoriesAndEarlierNamesMayHaveTheDocuments() throws IOException {
+        red(1, "shrink-ab12-logs");
+        assertThat(why())
+                .contains("repository b was not searched", "under the earlier name")
+                .doesNotContain("No usable snapshot");
+    }
+
+    @Test
+    void systemDataStreamComesWithItsFeature() throws IOException {
+        repository("b", "");
+        String index = ".ds-.fleet-actions-results-2026.01.01-000001";
+        copy(index, true, "no_valid_shard_copy");
+        snapshot(2, OWN + ",'feature_states':[{'feature_name':'fleet','indices':['.fleet-agents-7']}]", index);
+        assertThat(run(why()))
+                .extracting(RestoreSpec::indices, RestoreSpec::featureStates)
+                .containsExactly(tuple(List.of("-*"), List.of("fleet")));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.rules.DeletedVolumes;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
@@ -33,7 +34,7 @@ final class RedShardAdvice {
             return shard.hasGivenUp() ? "" : ". Correct this: see docs/runbooks/ShardsStuck.md";
         }
         if (shard.stored().filter(AllocationExplanation.StoredCopy::inSync).isPresent()) {
-            return ". Correct this, then delete the pod of that node, and keep its volume" + orRestore(report);
+            return reopen(shard.stored().orElseThrow().node(), report) + orRestore(report);
         }
         return shard.since().map(since -> newVolumes(since, report)).orElse("")
                 + (report.cluster().getSpec().restoreFrom() == null
@@ -42,6 +43,12 @@ final class RedShardAdvice {
                 + ". If the volume that had the shard still exists, bring that node back with it"
                 + (shard.stored().isPresent() ? ". You can also accept the outdated copy" : "")
                 + orRestore(report);
+    }
+
+    private static String reopen(String node, ReconcileResult report) {
+        return DeletedVolumes.inUse(report.seen()).contains(node)
+                ? ". Do not delete the pod: its volume claim is being deleted, so this last copy would go with it"
+                : ". Correct this, then delete the pod of that node, and keep its volume";
     }
 
     private static String newVolumes(Instant lost, ReconcileResult report) {

@@ -36,7 +36,10 @@ final class ShardFindings {
             return Stream.empty();
         }
         AllocationExplanation shard = refused.get();
-        if (lacksDataOfClients(report) && absentDataNodes(report).isEmpty()) {
+        // A new node brings a place, but no copy. Without any data node, a restore needs that place too.
+        boolean needsPlace = !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
+        if (lacksDataOfClients(report)
+                && absentDataNodes(report).stream().noneMatch(node -> needsPlace || node.view().hasBeenMember())) {
             Instant deadline = report.wasFound(StatusCheck.Shards, shard.shard())
                     ? Finding.AT_ONCE
                     : shard.since().map(since -> since.plus(GRACE)).orElse(Finding.AT_ONCE);
@@ -93,7 +96,6 @@ final class ShardFindings {
         return report.isRed() && !report.awaitsData() && !report.hibernates() && !report.plan().takesOver();
     }
 
-    /** Each of them can bring a copy, or a place for one. */
     private static List<NodePlan> absentDataNodes(ReconcileResult report) {
         List<NodePlan> missing = report.missing();
         return report.plan().nodes().stream()

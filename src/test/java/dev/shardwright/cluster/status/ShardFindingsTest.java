@@ -66,6 +66,21 @@ class ShardFindingsTest {
     }
 
     @Test
+    void nodeThatHasNeverJoinedHidesNoLoss() {
+        assertThat(ShardFindings.of(Reports.of(lost().wants("master 3 master", "data 3 data")))).hasSize(1);
+    }
+
+    @Test
+    void podWithTheLastCopyStaysIfItsClaimIsBeingDeleted() {
+        Scene scene = red(NO_COPY, Map.of(), Optional.of(new StoredCopy("es-data-0", true, false)), 40);
+        assertThat(stalled(scene)).contains("then delete the pod");
+        assertThat(ShardFindings.of(Reports.of(scene.world(w -> w.deleteClaim("es-data-0")))).map(Finding::message))
+                .singleElement()
+                .asString()
+                .contains("Do not delete the pod");
+    }
+
+    @Test
     void newVolumesAreNamed() {
         Scene scene = lost().with("restoreFrom: {repositoryRef: {name: backups}}")
                 .world(w -> w.changeClaim("es-data-0", claim -> claim.getMetadata().setCreationTimestamp(ago(30))));
