@@ -164,9 +164,10 @@ class KubectlPluginTest {
                 - {check: Setup, reason: ActionRecommended, message: grant a role}
                 - {check: Evictions, reason: ActionRecommended, message: add a node}
                 conditions:
-                - {type: Ready, status: "False", reason: Recovering, message: "a node starts; no bucket. Create it", lastTransitionTime: "2026-01-01T00:00:00Z"}
+                - {type: Ready, status: "False", reason: Recovering, message: "a node starts; red: no bucket. Create it", lastTransitionTime: "2026-01-01T00:00:00Z"}
                 - {type: Stalled, status: "True", reason: RecoveryBlocked, message: no bucket. Create it, lastTransitionTime: "2026-01-01T00:00:00Z"}
                 """);
+        event("lost", "RecoveryBlocked", "no bucket. Create it");
         assertThat(plugin("why", "lost").output())
                 .containsSubsequence("RecoveryBlocked\n    no bucket. Create it\n", "grant a role", "add a node", "a node starts\n")
                 .containsOnlyOnce("no bucket");

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
@@ -131,6 +132,17 @@ class PrintedRestoresTest {
         assertThat(run(why()))
                 .extracting(RestoreSpec::indices, RestoreSpec::featureStates)
                 .containsExactly(tuple(List.of("-*"), List.of("fleet")));
+    }
+
+    @Test
+    void indicesOfANodeThatIsAwayAreNotOverwritten() throws IOException {
+        repository("b", "");
+        red(1, "orders");
+        snapshot(2, OWN, "orders");
+        ElasticCluster cluster = client.resources(ElasticCluster.class).inNamespace(namespace).withName("es").get();
+        cluster.getStatus().conditions().getLast().setReason("NodeSuspended");
+        client.resource(cluster).updateStatus();
+        assertThat(why()).contains("1. Bring each missing node back").doesNotContain("kind: Restore");
     }
 
     @Test

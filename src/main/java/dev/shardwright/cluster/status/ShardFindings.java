@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -40,7 +41,8 @@ final class ShardFindings {
         boolean needsPlace = !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
         if (lacksDataOfClients(report)
                 && absentDataNodes(report).stream().noneMatch(node -> needsPlace || node.view().hasBeenMember())) {
-            Instant deadline = report.wasFound(StatusCheck.Shards, shard.shard())
+            // A cluster that needs a user gets no new time when another shard is explained.
+            Instant deadline = report.wasTrue(ConditionType.Stalled)
                     ? Finding.AT_ONCE
                     : shard.since().map(since -> since.plus(GRACE)).orElse(Finding.AT_ONCE);
             return Stream.of(new Finding(

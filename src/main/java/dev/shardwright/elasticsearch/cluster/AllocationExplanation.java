@@ -107,6 +107,9 @@ public record AllocationExplanation(
 
     /** The cause for messages. An earlier error is not the cause while Elasticsearch still tries again. */
     public String text() {
+        if (!isRefused()) {
+            return shard + " waits for its allocation (" + decision + ")";
+        }
         if (damagedOn().isPresent()) {
             return shard + " is damaged on " + damagedOn().get() + ": " + failure;
         }
@@ -123,7 +126,7 @@ public record AllocationExplanation(
                             : shard + " has only an outdated copy, on " + copy.node())
                     .orElse("no node in the cluster has a copy of " + shard);
         }
-        if (isRefused() && refusals.keySet().equals(Set.of(SAME_SHARD))) {
+        if (refusals.keySet().equals(Set.of(SAME_SHARD))) {
             return "each data node already has a copy of " + shard
                     + ", and one more needs a node. Add a data node, or lower index.number_of_replicas";
         }
