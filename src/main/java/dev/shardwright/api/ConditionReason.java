@@ -1,7 +1,5 @@
 package dev.shardwright.api;
 
-import dev.shardwright.elasticsearch.answer.Done;
-import dev.shardwright.kubernetes.errors.Unreadable;
 import static dev.shardwright.api.ConditionType.Bootstrapped;
 import static dev.shardwright.api.ConditionType.CapacityAtRisk;
 import static dev.shardwright.api.ConditionType.CredentialsValid;
@@ -141,7 +139,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "for a minute, the cluster has not served or has lacked a member, and nothing is under way that would end this. Or it has made no"
- + " [progress](waits.md#when-a-wait-becomes-stalled) towards its spec for 14 minutes",
+                    + " [progress](waits.md#when-a-wait-becomes-stalled) towards its spec for 14 minutes",
             "the message says what it waits for"),
     NodesNotReady(
             Stalled,
@@ -243,7 +241,11 @@ public enum ConditionReason implements Reason {
             "False",
             "nothing blocks the operator, but something needs attention: backups, a certificate, disk space, or replicas that Elasticsearch does not allocate",
             "see the message"),
-    NoActionNeeded(Stalled, "False", "there is no problem, or the cluster serves while the operator works on it", "no action needed"),
+    NoActionNeeded(
+            Stalled,
+            "False",
+            "there is no problem, or the cluster serves while the operator works on it",
+            "no action needed"),
 
     AllNodesReady(
             Ready,
@@ -257,13 +259,13 @@ public enum ConditionReason implements Reason {
             "`spec.takeover` is set: the nodes of another owner are moving into this cluster",
             "the message says how many have moved, and what happens next. See [takeover](takeover.md#while-spectakeover-is-set)"),
     Recovering(
- Set.of(Ready, Stalled),
+            Set.of(Ready, Stalled),
             "False",
             "the cluster began on empty volumes, and the data of `spec.restoreFrom` is not back yet",
             "wait, unless it is Stalled: the message has the progress"),
     NodesMissing(Ready, "False", "some nodes are not in the cluster", "the message gives the state of each node"),
     PlannedDowntime(
- Set.of(Ready, Stalled),
+            Set.of(Ready, Stalled),
             "False",
             "the cluster does not answer or lacks shards, because nodes restart or start as planned, for example the only node",
             "wait. If a node does not come back, `Stalled` says why"),

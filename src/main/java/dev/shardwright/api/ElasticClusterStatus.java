@@ -73,7 +73,8 @@ public record ElasticClusterStatus(
         RecoveryPoint recoveryPoint,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @JsonPropertyDescription("All problems, waits and advice, the most urgent first; at most 20. The condition Stalled has the first.")
+        @JsonPropertyDescription(
+                "All problems, waits and advice, the most urgent first; at most 20. The condition Stalled has the first.")
         List<FindingStatus> findings,
 
         @JsonPropertyDescription("true while the cluster is not ready only because nodes restart or start as planned.")

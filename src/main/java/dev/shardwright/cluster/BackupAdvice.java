@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import java.util.stream.Stream;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RestoreFrom;
@@ -11,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.status.Conditions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the status of a cluster says about snapshots that a user may need. It has no side effects. */
 final class BackupAdvice {

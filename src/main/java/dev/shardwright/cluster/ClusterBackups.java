@@ -71,8 +71,7 @@ public record ClusterBackups(
                 .map(any -> new Problem(
                         ConditionReason.RecoveryBlocked,
                         "spec.restoreFrom: " + step.status().message()));
-        return new StatusAdditions(
-                Optional.of(step.status()), Optional.empty(), problem, List.of(), Optional.empty());
+        return new StatusAdditions(Optional.of(step.status()), Optional.empty(), problem, List.of(), Optional.empty());
     }
 
     /** The status keeps this result for the life of the cluster, while the repository gets snapshots. */

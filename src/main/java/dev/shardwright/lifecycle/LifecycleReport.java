@@ -107,7 +107,8 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
             problems.add(new State(
                     "False",
                     LifecycleReason.DeletionBlocked,
-                    "these indices are not deleted: " + names(unsaved) + ". " + first.index() + ": " + first.message()));
+                    "these indices are not deleted: " + names(unsaved) + ". " + first.index() + ": "
+                            + first.message()));
         }
         return problems;
     }

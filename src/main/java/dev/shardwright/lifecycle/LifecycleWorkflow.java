@@ -176,7 +176,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     private boolean lacksProof(Step deletion) {
         return demandsProof()
-                && proof.filter(found -> found.isFor(deletion) && found.hasPassed()).isEmpty();
+                && proof.filter(found -> found.isFor(deletion) && found.hasPassed())
+                        .isEmpty();
     }
 
     private boolean demandsProof() {
@@ -317,7 +318,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         rollovers.doubt(index.name());
         LifecyclePlan again = plan(parsed);
         boolean isStillDue = again.steps().stream()
-                .anyMatch(other -> other.key().equals(step.key()) && !other.at().isAfter(run.now()) && !lacksProof(other));
+                .anyMatch(other ->
+                        other.key().equals(step.key()) && !other.at().isAfter(run.now()) && !lacksProof(other));
         if (!isStillDue) {
             return;
         }

@@ -71,12 +71,20 @@ record ProofRule(Restore restore) {
 
     /** Whether it restores exactly the index of this deletion, from its snapshot, and no failed read has outdated it. */
     boolean isFor(Step step) {
-        return step.requiredSnapshot().isPresent() && restore.getSpec().equals(spec(restore, step))
-                && step.requiredSnapshot().get().failedRead().filter(this::hasPassedBefore).isEmpty();
+        return step.requiredSnapshot().isPresent()
+                && restore.getSpec().equals(spec(restore, step))
+                && step.requiredSnapshot()
+                        .get()
+                        .failedRead()
+                        .filter(this::hasPassedBefore)
+                        .isEmpty();
     }
 
     private boolean hasPassedBefore(Instant time) {
-        return hasPassed() && Timestamps.parse(restore.getStatus().startedAt()).filter(time::isBefore).isEmpty();
+        return hasPassed()
+                && Timestamps.parse(restore.getStatus().startedAt())
+                        .filter(time::isBefore)
+                        .isEmpty();
     }
 
     /** Whether the index was restored, and had the expected number of documents. */

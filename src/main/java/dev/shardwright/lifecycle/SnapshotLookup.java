@@ -19,7 +19,8 @@ sealed interface SnapshotLookup {
      * @param counts the number of documents of each index in it
      * @param failedRead when a read of the repository failed, if that was not repeated yet
      */
-    record Found(Snapshot snapshot, String repository, Counts counts, Optional<Instant> failedRead) implements SnapshotLookup {
+    record Found(Snapshot snapshot, String repository, Counts counts, Optional<Instant> failedRead)
+            implements SnapshotLookup {
         String name() {
             return snapshot.getMetadata().getName();
         }
@@ -62,8 +63,11 @@ sealed interface SnapshotLookup {
         if (hold.isPresent() && !lifecycle.getSpec().requireSnapshot().proof()) {
             return new Missing(hold.get());
         }
-        return counts.<SnapshotLookup>map(
-                        known -> new Found(newest.get(), Registration.name(repository.orElseThrow()), known, repository.flatMap(FailedReadRule::time)))
+        return counts.<SnapshotLookup>map(known -> new Found(
+                        newest.get(),
+                        Registration.name(repository.orElseThrow()),
+                        known,
+                        repository.flatMap(FailedReadRule::time)))
                 .orElseGet(() -> new Missing("the document counts of Snapshot " + name
                         + " are missing or cannot be read: wait for the next snapshot"));
     }

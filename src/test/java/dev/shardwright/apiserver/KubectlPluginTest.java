@@ -169,7 +169,8 @@ class KubectlPluginTest {
                 """);
         event("lost", "RecoveryBlocked", "no bucket. Create it");
         assertThat(plugin("why", "lost").output())
-                .containsSubsequence("RecoveryBlocked\n    no bucket. Create it\n", "grant a role", "add a node", "a node starts\n")
+                .containsSubsequence(
+                        "RecoveryBlocked\n    no bucket. Create it\n", "grant a role", "add a node", "a node starts\n")
                 .containsOnlyOnce("no bucket");
     }
 

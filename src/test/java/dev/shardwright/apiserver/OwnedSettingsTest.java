@@ -293,7 +293,9 @@ class OwnedSettingsTest extends OperatorTest {
                     null,
                     null,
                     null,
-                    null, null, null));
+                    null,
+                    null,
+                    null));
             return c;
         });
     }

@@ -83,13 +83,18 @@ class PrintedRestoresTest {
         String why = why();
 
         assertThat(run(why))
-                .extracting(RestoreSpec::snapshot, RestoreSpec::indices, RestoreSpec::featureStates, RestoreSpec::verification)
+                .extracting(
+                        RestoreSpec::snapshot,
+                        RestoreSpec::indices,
+                        RestoreSpec::featureStates,
+                        RestoreSpec::verification)
                 .containsExactly(
                         tuple("s2", List.of("$(id)`id`", "broken"), List.of("security"), Verification.Counts),
                         tuple("s3", List.of("007"), List.of(), Verification.None));
         assertThat(why)
                 .contains("s2 of 2026-01-02T00:00:00Z. All later writes", "No usable snapshot has")
-                .endsWith("again: snapshot s2 of 2026-01-02T00:00:00Z may have an earlier index of this name\n  unsaved\n");
+                .endsWith(
+                        "again: snapshot s2 of 2026-01-02T00:00:00Z may have an earlier index of this name\n  unsaved\n");
     }
 
     @Test
@@ -139,7 +144,10 @@ class PrintedRestoresTest {
         repository("b", "");
         red(1, "orders");
         snapshot(2, OWN, "orders");
-        ElasticCluster cluster = client.resources(ElasticCluster.class).inNamespace(namespace).withName("es").get();
+        ElasticCluster cluster = client.resources(ElasticCluster.class)
+                .inNamespace(namespace)
+                .withName("es")
+                .get();
         cluster.getStatus().conditions().getLast().setReason("NodeSuspended");
         client.resource(cluster).updateStatus();
         assertThat(why()).contains("1. Bring each missing node back").doesNotContain("kind: Restore");
@@ -174,13 +182,15 @@ class PrintedRestoresTest {
     }
 
     private void copy(String index, boolean primary, String status) {
-        shards.add("'%1$s':{'shards':{'0':[{'state':'UNASSIGNED','primary':%2$s,'index':'%1$s','unassigned_info':{'allocation_status':'%3$s'}}]}}"
-                .formatted(index, primary, status));
+        shards.add(
+                "'%1$s':{'shards':{'0':[{'state':'UNASSIGNED','primary':%2$s,'index':'%1$s','unassigned_info':{'allocation_status':'%3$s'}}]}}"
+                        .formatted(index, primary, status));
     }
 
     private void snapshot(int day, String fields, String... names) {
-        snapshots.add("{'snapshot':'s%1$d','indices':%2$s,'start_time':'2026-01-0%1$dT00:00:00.000Z','end_time':'2026-01-0%1$dT00:01:00.000Z',%3$s}"
-                .formatted(day, Stream.of(names).collect(joining("','", "['", "']")), fields));
+        snapshots.add(
+                "{'snapshot':'s%1$d','indices':%2$s,'start_time':'2026-01-0%1$dT00:00:00.000Z','end_time':'2026-01-0%1$dT00:01:00.000Z',%3$s}"
+                        .formatted(day, Stream.of(names).collect(joining("','", "['", "']")), fields));
     }
 
     private String why() throws IOException {
@@ -216,12 +226,16 @@ class PrintedRestoresTest {
     }
 
     private void repository(String name, String status) {
-        create("SnapshotRepository", name, "spec: {clusterRef: {name: es}, fs: {location: /backups}}\nstatus: {" + status + "}");
+        create(
+                "SnapshotRepository",
+                name,
+                "spec: {clusterRef: {name: es}, fs: {location: /backups}}\nstatus: {" + status + "}");
     }
 
     private void create(String kind, String name, String rest) {
         HasMetadata resource = client.resource(
-                        "apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\n%s".formatted(kind, name, rest))
+                        "apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\n%s"
+                                .formatted(kind, name, rest))
                 .item();
         client.resource(resource).inNamespace(namespace).create();
         client.resource(resource).inNamespace(namespace).patchStatus();

@@ -350,8 +350,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule noMethodSearchesAStoredMessage = noCodeUnits()
             .that(access("(.*[.]Condition[.]getMessage|dev[.]shardwright[.]api[.].*[.](message|waitingFor))[(][)]"))
-            .should(ArchCondition.from(
-                    access("java[.].*[.](String[.](contains|startsWith|endsWith|indexOf|matches|replace)|Pattern[.]matcher).*")));
+            .should(
+                    ArchCondition.from(
+                            access(
+                                    "java[.].*[.](String[.](contains|startsWith|endsWith|indexOf|matches|replace)|Pattern[.]matcher).*")));
 
     private static DescribedPredicate<JavaCodeUnit> access(String member) {
         Predicate<String> matches = Pattern.compile(member).asMatchPredicate();

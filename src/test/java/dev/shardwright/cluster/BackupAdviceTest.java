@@ -34,11 +34,12 @@ class BackupAdviceTest {
     @Test
     void chosenSnapshotWasNotRemovedAfterTheRecovery() {
         assertThat(BackupAdvice.of(
-                                Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: backups}, snapshot: old}\n"),
-                                Optional.of(Fixtures.UUID),
-                                List.of(repository("backups", false, "")),
-                                point("action: add orders"))
-                        ).containsExactly("remove spec.restoreFrom.snapshot: the next recovery would go back to old", "add orders");
+                        Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: backups}, snapshot: old}\n"),
+                        Optional.of(Fixtures.UUID),
+                        List.of(repository("backups", false, "")),
+                        point("action: add orders")))
+                .containsExactly(
+                        "remove spec.restoreFrom.snapshot: the next recovery would go back to old", "add orders");
     }
 
     @Test
@@ -67,12 +68,13 @@ class BackupAdviceTest {
     }
 
     private static String advice(String restoreFrom, SnapshotRepository... repositories) {
-        return String.join("; ", BackupAdvice.of(
+        return String.join(
+                "; ",
+                BackupAdvice.of(
                         Fixtures.clusterWith("restoreFrom: {repositoryRef: {name: " + restoreFrom + "}}\n"),
                         Optional.of(Fixtures.UUID),
                         List.of(repositories),
-                        Optional.empty())
-                );
+                        Optional.empty()));
     }
 
     private static SnapshotRepository repository(String name, boolean readOnly, String status) {

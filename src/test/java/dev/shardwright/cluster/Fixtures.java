@@ -151,7 +151,9 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null, null, null));
+                null,
+                null,
+                null));
         return cluster;
     }
 
@@ -177,7 +179,9 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null, null, null));
+                null,
+                null,
+                null));
         return cluster;
     }
 
@@ -200,7 +204,9 @@ public final class Fixtures {
                 null,
                 null,
                 null,
-                null, null, null));
+                null,
+                null,
+                null));
         return cluster;
     }
 

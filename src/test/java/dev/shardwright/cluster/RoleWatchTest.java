@@ -1,7 +1,5 @@
 package dev.shardwright.cluster;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When Elasticsearch is asked about the roles of a spec, and what the status says. */
 class RoleWatchTest {
@@ -127,11 +127,13 @@ class RoleWatchTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"conditions: [{type: CredentialsValid, status: 'False', reason: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]", "findings: [{subject: HttpCertificateEnds, message: other}, {subject: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]"})
- void warningSurvivesARestartOfTheOperator(String status) {
-        cluster.setStatus(Serialization.unmarshal(
-                status,
-                ElasticClusterStatus.class));
+    @ValueSource(
+            strings = {
+                "conditions: [{type: CredentialsValid, status: 'False', reason: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]",
+                "findings: [{subject: HttpCertificateEnds, message: other}, {subject: RoleNotEffective, message: 'spec.auth: the role reader is ignored'}]"
+            })
+    void warningSurvivesARestartOfTheOperator(String status) {
+        cluster.setStatus(Serialization.unmarshal(status, ElasticClusterStatus.class));
         run(Duration.ofMinutes(1));
         assertThat(warning()).isEqualTo("spec.auth: the role reader is ignored");
         run(Duration.ofMinutes(2));

@@ -43,8 +43,7 @@ class FailedShardTest {
                 {"index": "w", "shard": 0, "can_allocate": "no",
                  "unassigned_info": {"details": "failed shard on node [Zx]: failed recovery, failure %s"},
                  "node_allocation_decisions": [{"node_name": "es-0", "store": {"in_sync": true},
-                   "deciders": [{"decider": "max_retry", "decision": "NO", "explanation": "5 attempts"}]}]}""".formatted(error)))
-                .isEqualTo("w[0] is damaged on es-0: translog is corrupted");
+                   "deciders": [{"decider": "max_retry", "decision": "NO", "explanation": "5 attempts"}]}]}""".formatted(error))).isEqualTo("w[0] is damaged on es-0: translog is corrupted");
     }
 
     @ParameterizedTest
@@ -57,8 +56,7 @@ class FailedShardTest {
     void primaryWithoutValidCopy(String store, String text) throws Exception {
         assertThat(explain("""
                 {"index": "w", "shard": 0, "can_allocate": "no_valid_shard_copy", "unassigned_info": {"details": "node_left [a]"},
-                 "node_allocation_decisions": [{"node_name": "es-0"}, {"node_name": "es-1", "store": {%s}}]}""".formatted(store)))
-                .isEqualTo(text);
+                 "node_allocation_decisions": [{"node_name": "es-0"}, {"node_name": "es-1", "store": {%s}}]}""".formatted(store))).isEqualTo(text);
     }
 
     private static String explain(String answer) throws Exception {

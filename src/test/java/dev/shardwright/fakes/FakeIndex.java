@@ -42,7 +42,8 @@ public final class FakeIndex {
     /** Writes that have started. A write block waits for them. */
     public final List<Runnable> writesInProgress = new ArrayList<>();
 
-    public String failure = "failed shard on node [n1]: failed recovery, failure CorruptIndexException[a file is corrupt]";
+    public String failure =
+            "failed shard on node [n1]: failed recovery, failure CorruptIndexException[a file is corrupt]";
     public boolean open = true;
     public boolean hidden;
     /** Whether it is a system index of a feature. */
@@ -162,8 +163,7 @@ public final class FakeIndex {
     private IndexShards.Copy copy(int number, Shard shard) {
         return switch (shard) {
             case WAITING -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "no_attempt", source);
-            case ALLOCATION_FAILED ->
-                unassigned(number, "ALLOCATION_FAILED", failure, "deciders_no", source);
+            case ALLOCATION_FAILED -> unassigned(number, "ALLOCATION_FAILED", failure, "deciders_no", source);
             case REFUSED -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "deciders_no", source);
             case LOST -> unassigned(number, "NODE_LEFT", "node_left [n1]", "no_valid_shard_copy", Optional.empty());
             case COPYING -> new IndexShards.Copy(number, true, ShardCopy.State.INITIALIZING, Optional.empty(), source);

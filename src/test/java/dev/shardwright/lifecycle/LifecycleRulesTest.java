@@ -145,7 +145,8 @@ class LifecycleRulesTest {
 
     private static SnapshotLookup.Found requiredSnapshot(IndexCount count) {
         Snapshot snapshot = Serialization.unmarshal("metadata: {name: s1, uid: u}", Snapshot.class);
-        return new SnapshotLookup.Found(snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)), Optional.empty());
+        return new SnapshotLookup.Found(
+                snapshot, "r", new Counts("s1", List.of(), Map.of("a", count)), Optional.empty());
     }
 
     @ParameterizedTest
@@ -174,7 +175,8 @@ class LifecycleRulesTest {
             Restore proof = ProofRule.create(lifecycle, deletion);
             assertThat(new ProofRule(proof).isFor(deletion)).as("while it runs").isTrue();
             proof.setStatus(Serialization.unmarshal(
-                    "%s\nstartedAt: '2026-01-01T%s:00Z'\nfinishedAt: x".formatted(succeeded, start), RestoreStatus.class));
+                    "%s\nstartedAt: '2026-01-01T%s:00Z'\nfinishedAt: x".formatted(succeeded, start),
+                    RestoreStatus.class));
             assertThat(new ProofRule(proof).isFor(deletion)).isEqualTo(isAllowed);
         }
     }

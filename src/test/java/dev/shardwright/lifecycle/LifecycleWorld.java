@@ -129,7 +129,8 @@ class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifecycleSta
                         List.of(),
                         Map.of(SnapshotMetadata.UID, "uid-of-" + name)));
         clock.advance(Duration.ofMillis(1));
-        requiredSnapshot = new SnapshotLookup.Found(snapshot, "backups", new Counts(name, List.of(), counts), Optional.empty());
+        requiredSnapshot =
+                new SnapshotLookup.Found(snapshot, "backups", new Counts(name, List.of(), counts), Optional.empty());
     }
 
     private static IndexCount count(FakeIndex index) {

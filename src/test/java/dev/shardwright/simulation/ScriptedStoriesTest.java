@@ -116,7 +116,9 @@ class ScriptedStoriesTest {
                         null,
                         null,
                         null,
-                        null, null, null)));
+                        null,
+                        null,
+                        null)));
         return copy;
     }
 

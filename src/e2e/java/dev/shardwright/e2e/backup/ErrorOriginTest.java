@@ -34,7 +34,8 @@ class ErrorOriginTest {
     private Resources resources;
 
     @Test
-    @DisplayName("a corrupt file on a node, a missing word list and refused keys are named, and only a lost file raises a doubt")
+    @DisplayName(
+            "a corrupt file on a node, a missing word list and refused keys are named, and only a lost file raises a doubt")
     void onlyTheRepositoryRaisesADoubt(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         backups = MinioBackups.in(namespaces.open("origin"), "");
@@ -60,7 +61,9 @@ class ErrorOriginTest {
         ShardFiles.of(backups.cluster(), NODE, OLD, 0).corruptSegment();
 
         resources.apply("Snapshot", "second", "repositoryRef: {name: backups}");
-        String message = resources.await(Snapshot.class, "second", "Succeeded", "False", "Partial", SOON).getMessage();
+        String message = resources
+                .await(Snapshot.class, "second", "Succeeded", "False", "Partial", SOON)
+                .getMessage();
         Console.print("  " + message);
         assertThat(message).startsWith("a node has a fault").contains("shard 0 of " + OLD + " on node " + NODE);
         assertThat(repository().doubt()).isNull();
@@ -82,11 +85,14 @@ class ErrorOriginTest {
         onNode("rm " + WORDS);
 
         backups.restore("no-words", LATEST + "indices: [no_such_file]");
-        assertThat(failure("no-words")).startsWith("the node cannot use the settings").contains("words.txt");
+        assertThat(failure("no-words"))
+                .startsWith("the node cannot use the settings")
+                .contains("words.txt");
         assertThat(repository().failedRead()).isNull();
 
         onNode("echo the > " + WORDS);
-        assertThat(backups.restore("words", LATEST + "conflict: Overwrite, indices: [no_such_file]")).contains("Verified: 10 documents");
+        assertThat(backups.restore("words", LATEST + "conflict: Overwrite, indices: [no_such_file]"))
+                .contains("Verified: 10 documents");
     }
 
     private void refusedCredentials() {
@@ -107,20 +113,31 @@ class ErrorOriginTest {
     private void drillReadsAgain() {
         backups.schedule("backups", "retention: {maxCount: 1}");
         assertThat(backups.awaitProtected("False", "ReadFailed")).contains("403", OLD);
-        backups.await("more snapshots than retention keeps", () -> backups.schedule().kept() >= 2);
+        backups.await(
+                "more snapshots than retention keeps", () -> backups.schedule().kept() >= 2);
 
-        backups.schedule("backups", "retention: {maxCount: 1}, suspend: true, drill: {schedule: '0 0 1 7 *', scratchIndices: {}}");
-        backups.await("a drill, and retention", () -> backups.schedule().lastProof() != null && backups.schedule().kept() == 1);
+        backups.schedule(
+                "backups",
+                "retention: {maxCount: 1}, suspend: true, drill: {schedule: '0 0 1 7 *', scratchIndices: {}}");
+        backups.await(
+                "a drill, and retention",
+                () -> backups.schedule().lastProof() != null
+                        && backups.schedule().kept() == 1);
         backups.awaitProtected("True", "LastRunSucceeded");
         assertThat(repository().failedRead()).isNull();
     }
 
     private void startCopy(String name) {
-        resources.apply("Restore", name, "{%sindices: [%s], rename: {pattern: '.+', replacement: %s}}".formatted(LATEST, OLD, name));
+        resources.apply(
+                "Restore",
+                name,
+                "{%sindices: [%s], rename: {pattern: '.+', replacement: %s}}".formatted(LATEST, OLD, name));
     }
 
     private String failure(String restore) {
-        String message = resources.await(Restore.class, restore, "Succeeded", "False", "RestoreFailed", SOON).getMessage();
+        String message = resources
+                .await(Restore.class, restore, "Succeeded", "False", "RestoreFailed", SOON)
+                .getMessage();
         Console.print("  " + message);
         return message;
     }

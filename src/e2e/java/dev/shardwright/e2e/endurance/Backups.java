@@ -132,7 +132,9 @@ final class Backups {
                     .at("/status/doubt");
             // The bucket can lose its files during the request.
             if (doubt.isObject() && damage.isEmpty()) {
-                shop.history().finding("the intact bucket is in doubt: " + doubt.path("cause").asText());
+                shop.history()
+                        .finding("the intact bucket is in doubt: "
+                                + doubt.path("cause").asText());
             }
         }
     }

@@ -28,7 +28,8 @@ record CorruptFiles(Installation shop, Backups backups, String index) {
         create();
         String file = copies().getFirst().corruptSegment();
         Instant damaged = Instant.now();
-        Pattern advice = Pattern.compile("shard 0 of " + index + " on node ([a-z0-9-]+):.*#a-file-on-a-node-is-corrupt");
+        Pattern advice =
+                Pattern.compile("shard 0 of " + index + " on node ([a-z0-9-]+):.*#a-file-on-a-node-is-corrupt");
         Optional<MatchResult> named = new Diagnosis(shop, "a corrupt segment", NEXT_SNAPSHOT, advice)
                 .await(
                         () -> shop.api().list("snapshots").stream().map(run -> Api.condition(run, "Succeeded")),
@@ -93,8 +94,7 @@ record CorruptFiles(Installation shop, Backups backups, String index) {
     }
 
     private void awaitCopies() {
-        Waiting.until("each copy of " + index, SOON, () -> shards().toString(), () -> shards()
-                .findValuesAsText("state")
+        Waiting.until("each copy of " + index, SOON, () -> shards().toString(), () -> shards().findValuesAsText("state")
                 .equals(List.of("STARTED", "STARTED")));
     }
 

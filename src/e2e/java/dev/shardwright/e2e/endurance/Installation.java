@@ -15,17 +15,9 @@ record Installation(
         Ledger ledger,
         History history) {
 
-    static Installation in(
-            Git git, Bucket bucket, Operator operator, Https https, History history) {
+    static Installation in(Git git, Bucket bucket, Operator operator, Https https, History history) {
         Api api = new Api(git.namespace().client(), git.namespace().name());
         return new Installation(
-                git,
-                api,
-                bucket,
-                operator,
-                https,
-                new Observer(api, https, history),
-                new Ledger(),
-                history);
+                git, api, bucket, operator, https, new Observer(api, https, history), new Ledger(), history);
     }
 }

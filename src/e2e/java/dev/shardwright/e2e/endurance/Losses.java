@@ -100,7 +100,8 @@ record Losses(Installation shop, LocalKubernetes local, Cleanup cleanup, Backups
     }
 
     private void wipe(PodProcesses node) {
-        String folder = new LocalObjects(shop.api().client()).dataFolder(shop.api().namespace(), node.pod());
+        String folder =
+                new LocalObjects(shop.api().client()).dataFolder(shop.api().namespace(), node.pod());
         List<PodProcesses> current = PodProcesses.of(shop.api().nodes().stream()
                 .filter(pod -> Pods.name(pod).equals(node.pod()))
                 .toList());

@@ -41,8 +41,7 @@ final class RoundChecks {
     private final AuditLog audit;
     private final List<Footprint> footprints = new ArrayList<>();
 
-    RoundChecks(
-            Installation shop, Backups backups, Team team, Access access, LastingData lasting, AuditLog audit) {
+    RoundChecks(Installation shop, Backups backups, Team team, Access access, LastingData lasting, AuditLog audit) {
         this.shop = shop;
         this.backups = backups;
         this.team = team;
@@ -113,10 +112,7 @@ final class RoundChecks {
     private List<String> open(Instant began) {
         Goal goal = new Goal(shop);
         List<String> open = Stream.<Supplier<List<String>>>of(
-                        team::followStatus,
-                        goal::inKubernetes,
-                        goal::inElasticsearch,
-                        () -> backups.open(began))
+                        team::followStatus, goal::inKubernetes, goal::inElasticsearch, () -> backups.open(began))
                 .flatMap(part -> orError(part).stream())
                 .toList();
         return open.isEmpty() ? orError(access::open) : open;

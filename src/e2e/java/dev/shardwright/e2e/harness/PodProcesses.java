@@ -53,7 +53,8 @@ public record PodProcesses(String pod, ProcessHandle sandbox, List<ProcessHandle
     /** The Java processes of the container. None are left when it has ended. */
     public List<ProcessHandle> jvms() {
         return programs.stream()
-                .filter(process -> process.isAlive() && read(process, "comm").strip().equals("java"))
+                .filter(process ->
+                        process.isAlive() && read(process, "comm").strip().equals("java"))
                 .toList();
     }
 

@@ -104,7 +104,10 @@ class UnhealthyNodesTest {
             ended.set(true);
         }
         load.join();
-        assertThat(cluster.elastic().get("/_cat/thread_pool/search?format=json").at("/0/rejected").asLong())
+        assertThat(cluster.elastic()
+                        .get("/_cat/thread_pool/search?format=json")
+                        .at("/0/rejected")
+                        .asLong())
                 .as("searches that found the queue full")
                 .isPositive();
     }

@@ -49,7 +49,10 @@ class OverwriteInUseTest {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("in-place");
         resources = new Resources(namespace)
-                .apply("SnapshotRepository", "backups", "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}")
+                .apply(
+                        "SnapshotRepository",
+                        "backups",
+                        "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}")
                 .apply("ElasticUser", "app", "clusterRef: {name: single}\nroles: [shop]");
         cluster = namespace
                 .apply(SharedFolder.in(namespace)
@@ -78,8 +81,9 @@ class OverwriteInUseTest {
         resources.await(ElasticUser.class, "app", "Ready", "True", "Available", SOON);
         List<String> red = List.of(first("events-old"), first("events-busy"), "orders-000001", ".security-7");
         damage(red);
-        Waiting.until("the user names the cause", Duration.ofMinutes(2), OverwriteInUseTest::user, () -> user()
-                .contains(".security-7"));
+        Waiting.until(
+                "the user names the cause", Duration.ofMinutes(2), OverwriteInUseTest::user, () -> user().contains(
+                                ".security-7"));
 
         AtomicBoolean isOver = new AtomicBoolean();
         CompletableFuture<Integer> written = CompletableFuture.supplyAsync(() -> writeUntil(isOver));
@@ -117,7 +121,8 @@ class OverwriteInUseTest {
     }
 
     @Test
-    @DisplayName("Restore in place: a data stream that was created again keeps its documents, and gets the earlier ones")
+    @DisplayName(
+            "Restore in place: a data stream that was created again keeps its documents, and gets the earlier ones")
     void streamThatWasCreatedAgain() {
         String index = first("events-again");
         api.send("DELETE", "/_data_stream/events-again", null);
@@ -137,19 +142,21 @@ class OverwriteInUseTest {
     }
 
     private static void damage(List<String> indices) {
-        List<ShardFiles> shards =
-                indices.stream().map(index -> ShardFiles.of(cluster, POD, index, 0)).toList();
+        List<ShardFiles> shards = indices.stream()
+                .map(index -> ShardFiles.of(cluster, POD, index, 0))
+                .toList();
         PodProcesses node = PodProcesses.of(cluster, POD);
         node.freeze();
         shards.forEach(ShardFiles::corruptTranslog);
         node.kill();
-        Waiting.until("the shards have failed", Cluster.FORMATION, cluster::progress, () -> api.get(
-                                "/_cluster/state/routing_table")
-                        .findValuesAsText("failed_attempts")
-                        .stream()
-                        .filter("5"::equals)
-                        .count()
-                == indices.size());
+        Waiting.until(
+                "the shards have failed",
+                Cluster.FORMATION,
+                cluster::progress,
+                () -> api.get("/_cluster/state/routing_table").findValuesAsText("failed_attempts").stream()
+                                .filter("5"::equals)
+                                .count()
+                        == indices.size());
     }
 
     /** Returns the number of confirmed writes. */
@@ -171,16 +178,23 @@ class OverwriteInUseTest {
     }
 
     private static void write(String target, int documents) {
-        api.send("POST", "/" + target + "/_bulk?refresh=true", ("{\"create\":{}}\n" + DOCUMENT + "\n").repeat(documents));
+        api.send(
+                "POST",
+                "/" + target + "/_bulk?refresh=true",
+                ("{\"create\":{}}\n" + DOCUMENT + "\n").repeat(documents));
     }
 
     private static String first(String stream) {
-        return api.get("/_data_stream/" + stream).at("/data_streams/0/indices/0/index_name").asText();
+        return api.get("/_data_stream/" + stream)
+                .at("/data_streams/0/indices/0/index_name")
+                .asText();
     }
 
     private static String restore(String name, String spec, String status, String reason) {
         resources.apply("Restore", name, "snapshotRef: {name: all}\n" + spec);
-        return resources.await(Restore.class, name, "Succeeded", status, reason, SOON).getMessage();
+        return resources
+                .await(Restore.class, name, "Succeeded", status, reason, SOON)
+                .getMessage();
     }
 
     private static void sendPrinted(String message) {

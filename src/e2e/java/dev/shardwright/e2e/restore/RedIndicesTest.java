@@ -52,7 +52,8 @@ class RedIndicesTest {
                         clusterRef: {name: shop}
                         s3: {bucket: backups, endpoint: "%s", region: us-east-1, pathStyleAccess: true,
                              credentials: {type: Static, secretName: keys}}
-                        """.formatted(shop.minio().endpoint()))
+                        """.formatted(
+                                shop.minio().endpoint()))
                 .apply("ClusterContent", "shop", """
                         clusterRef: {name: shop}
                         roles: {shop: {indices: [{names: [orders, events], privileges: [read]}]}}
@@ -79,7 +80,11 @@ class RedIndicesTest {
                 .doesNotContain("nothing blocks");
         elastic.send("PUT", "/orders/_settings", NO_REPLICA);
 
-        var budget = shop.namespace().client().policy().v1().podDisruptionBudget()
+        var budget = shop.namespace()
+                .client()
+                .policy()
+                .v1()
+                .podDisruptionBudget()
                 .inNamespace(shop.namespace().name())
                 .withName("shop-data");
         shop.await("an allowed eviction", () -> budget.get().getStatus().getDisruptionsAllowed() == 1);
@@ -89,7 +94,9 @@ class RedIndicesTest {
         Elastic elastic = shop.cluster().elastic();
         addEvents(elastic, 20);
         shop.take("first");
-        String old = elastic.send("POST", "/events/_rollover", null).path("old_index").asText();
+        String old = elastic.send("POST", "/events/_rollover", null)
+                .path("old_index")
+                .asText();
         addEvents(elastic, 30);
         ShardFiles files = ShardFiles.of(shop.cluster(), DATA_NODE, old, 0);
         elastic.send("POST", "/" + old + "/_close?wait_for_active_shards=1", null);
@@ -107,12 +114,16 @@ class RedIndicesTest {
     private static void allDataVolumesAreLost(Shop shop) {
         Cluster cluster = shop.cluster();
         String snapshot = shop.take("second").getStatus().snapshot();
-        shop.await("the recovery point", () -> snapshot.equals(cluster.status().orElseThrow().recoveryPoint().snapshot()));
+        shop.await(
+                "the recovery point",
+                () -> snapshot.equals(
+                        cluster.status().orElseThrow().recoveryPoint().snapshot()));
         shop.resources().delete(Snapshot.class, "second", SOON);
         cluster.elastic().send("PUT", "/unsaved", NO_REPLICA);
         String claim = "data-" + DATA_NODE;
         String uid = cluster.claimUids().get(claim);
-        Command.run("kubectl", "-n", shop.namespace().name(), "delete", "--wait=false", "pvc/" + claim, "pod/" + DATA_NODE);
+        Command.run(
+                "kubectl", "-n", shop.namespace().name(), "delete", "--wait=false", "pvc/" + claim, "pod/" + DATA_NODE);
         cluster.awaitNewClaim(claim, uid, SOON);
         shop.await("the new node", () -> cluster.elastic().nodes().contains(DATA_NODE));
 
@@ -131,10 +142,13 @@ class RedIndicesTest {
 
         cluster.awaitGreen();
         shop.resources().await(ElasticUser.class, "reader", "Ready", "True", "Available", SOON);
-        var reader = new ApplicationClient(shop.namespace().client(), shop.namespace().name(), "reader");
+        var reader = new ApplicationClient(
+                shop.namespace().client(), shop.namespace().name(), "reader");
         addEvents(cluster.elastic(), 1);
-        assertThat(reader.send("GET", "/orders/_count", "").path("count").asInt()).isEqualTo(100);
-        assertThat(reader.send("GET", "/events/_count", "").path("count").asInt()).isEqualTo(51);
+        assertThat(reader.send("GET", "/orders/_count", "").path("count").asInt())
+                .isEqualTo(100);
+        assertThat(reader.send("GET", "/events/_count", "").path("count").asInt())
+                .isEqualTo(51);
     }
 
     private static void addEvents(Elastic elastic, int number) {
@@ -146,12 +160,18 @@ class RedIndicesTest {
     private static String whyAfter(Shop shop, String cause) {
         Instant start = Instant.now();
         shop.cluster().awaitStalledMessage(cause, Duration.ofMinutes(2));
-        Console.print("  the status has the cause after " + Duration.between(start, Instant.now()).toSeconds() + " s");
+        Console.print("  the status has the cause after "
+                + Duration.between(start, Instant.now()).toSeconds() + " s");
         return why(shop);
     }
 
     private static String why(Shop shop) {
-        String why = Command.run("deploy/plugin/kubectl-shardwright", "why", Shop.NAME, "-n", shop.namespace().name());
+        String why = Command.run(
+                "deploy/plugin/kubectl-shardwright",
+                "why",
+                Shop.NAME,
+                "-n",
+                shop.namespace().name());
         Console.print(why);
         return why;
     }
@@ -161,7 +181,8 @@ class RedIndicesTest {
         for (Restore restore : shop.resources().all(Restore.class)) {
             String name = restore.getMetadata().getName();
             shop.resources().awaitByWatch(Restore.class, name, Restore::hasFinished, SOON);
-            var result = shop.resources().condition(Restore.class, name, "Succeeded").orElseThrow();
+            var result =
+                    shop.resources().condition(Restore.class, name, "Succeeded").orElseThrow();
             Console.print("  " + result.getReason() + ": " + result.getMessage());
             assertThat(result.getStatus()).as(result.getMessage()).isEqualTo("True");
         }

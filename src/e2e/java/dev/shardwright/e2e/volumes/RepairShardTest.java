@@ -44,8 +44,11 @@ class RepairShardTest {
                     data.putArray("roles").add("data");
                     changed.pools().add(data);
                 });
-        Cluster cluster =
-                namespaces.open("repair-shard").enforce("restricted").apply(manifest).awaitGreen();
+        Cluster cluster = namespaces
+                .open("repair-shard")
+                .enforce("restricted")
+                .apply(manifest)
+                .awaitGreen();
         String untouched = cluster.incarnations().get(OTHER);
         List<PodTemplateSpec> templates = templates(cluster);
         Recipe translog = damaged(cluster, "translog", 0, ShardFiles::corruptTranslog);
@@ -113,7 +116,9 @@ class RepairShardTest {
                         .replace("<shard>", "0")
                         .replace(
                                 "data/indices",
-                                ofIndex.getParent().endsWith("nodes/0/indices") ? "data/nodes/0/indices" : "data/indices"));
+                                ofIndex.getParent().endsWith("nodes/0/indices")
+                                        ? "data/nodes/0/indices"
+                                        : "data/indices"));
     }
 
     private static List<PodTemplateSpec> templates(Cluster cluster) {

@@ -61,7 +61,8 @@ public final class KubernetesActions {
                             changeAttributesClass(claim, name);
                         case KubernetesAction.ChangeMetadata(var object, var change) ->
                             patch(object, change.labels(), change.annotations());
-                        case KubernetesAction.ReplacePod(var pod, var why, var gracePeriod) -> replace(pod, why, gracePeriod);
+                        case KubernetesAction.ReplacePod(var pod, var why, var gracePeriod) ->
+                            replace(pod, why, gracePeriod);
                         case KubernetesAction.ReplaceVolume(var claim, var pod) -> replaceVolume(claim, pod);
                         case KubernetesAction.WithdrawOffer() ->
                             delete(

@@ -116,7 +116,8 @@ final class PoolObjects {
     List<DesiredObject<StatefulSet>> withoutSpec() {
         return seen.statefulSets().stream()
                 .filter(set -> formed
-                        && (PoolStatefulSet.canFormCluster(set) || !SuspendedPod.in(set).equals(suspended(set))))
+                        && (PoolStatefulSet.canFormCluster(set)
+                                || !SuspendedPod.in(set).equals(suspended(set))))
                 .map(set -> PoolStatefulSet.resized(
                         cluster,
                         Observation.poolOf(set),
@@ -149,11 +150,8 @@ final class PoolObjects {
         return revisions.computeIfAbsent(
                 pool.name(),
                 name -> Revision.of(
-                        cluster,
-                        pool,
-                        seen.secureSettings(),
-                        registry,
-                        hash -> seen.frozenTemplate(cluster, name, hash).map(SuspendedPod::removeFrom)));
+                        cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)
+                                .map(SuspendedPod::removeFrom)));
     }
 
     private String revisionName(PoolTarget target) {

@@ -35,7 +35,10 @@ import java.util.Optional;
  * @param ownAnswers what the nodes of {@link NodeProcess#inDoubt} have answered at their own addresses
  */
 public record ElasticsearchFacts(
-        Optional<Known> known, Optional<PollFailure> pollFailure, Optional<StepFailure> stepFailure, Map<NodeProcess, OwnAnswer> ownAnswers) {
+        Optional<Known> known,
+        Optional<PollFailure> pollFailure,
+        Optional<StepFailure> stepFailure,
+        Map<NodeProcess, OwnAnswer> ownAnswers) {
     /** The cluster was never asked. */
     public static final ElasticsearchFacts NONE = new ElasticsearchFacts(Optional.empty(), Optional.empty());
 
@@ -296,9 +299,8 @@ public record ElasticsearchFacts(
     /** Whether the last poll has succeeded, and has the node of this pod as a member. */
     public boolean lists(Pod pod) {
         return pollFailure.isEmpty()
-                && known.stream()
-                        .flatMap(facts -> facts.nodes().stream())
-                        .anyMatch(node -> node.name().equals(pod.getMetadata().getName()));
+                && known.stream().flatMap(facts -> facts.nodes().stream()).anyMatch(node -> node.name()
+                        .equals(pod.getMetadata().getName()));
     }
 
     /** The last answer of the process that now runs in this pod; empty if it was not asked. */

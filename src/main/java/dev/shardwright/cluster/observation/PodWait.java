@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a pod waits for in Kubernetes. Each of these waits often ends by itself, so it needs a user only after some time.

@@ -47,7 +47,8 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
             Pattern.compile("^(Terminated|NodeShutdown|Preempting):|^Evicted: .*The node (was low|had condition)");
 
     /** Times, addresses, durations and IDs. Other numbers, such as an HTTP status, tell two errors apart. */
-    private static final Pattern OF_ONE_RUN = Pattern.compile("\\d+[-:./,T]\\d[-:./,T\\d]*|\\d{4,}|\\d+(?= ?(m?s|(milli)?seconds)\\b)");
+    private static final Pattern OF_ONE_RUN =
+            Pattern.compile("\\d+[-:./,T]\\d[-:./,T\\d]*|\\d{4,}|\\d+(?= ?(m?s|(milli)?seconds)\\b)");
 
     private static final int LONGEST_ERROR = 500;
 

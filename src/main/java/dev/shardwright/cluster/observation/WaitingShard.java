@@ -54,8 +54,8 @@ final class WaitingShard {
         }
         if (details.isPresent()) {
             if (waitFor(choose(details.get().table(), details.get().settings().draining(), health))) {
-                boolean isUrgent =
-                        waiting.filter(c -> c.node().isPresent() || hasFailed(c)).isPresent();
+                boolean isUrgent = waiting.filter(c -> c.node().isPresent() || hasFailed(c))
+                        .isPresent();
                 due = atOnce || isUrgent ? now : now.plus(INTERVAL);
             }
         } else if (health.unassignedShards() == 0 || (!isRed && health.numberOfNodes() == 1)) {

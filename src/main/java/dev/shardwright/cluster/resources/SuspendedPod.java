@@ -38,8 +38,9 @@ public final class SuspendedPod {
 
     /** The node that the user has named, if this StatefulSet creates its pod. */
     public static Optional<String> requested(ElasticCluster cluster, StatefulSet set) {
-        return requested(cluster).filter(name -> IntStream.range(0, set.getSpec().getReplicas())
-                .anyMatch(ordinal -> name.equals(set.getMetadata().getName() + "-" + ordinal)));
+        return requested(cluster)
+                .filter(name -> IntStream.range(0, set.getSpec().getReplicas())
+                        .anyMatch(ordinal -> name.equals(set.getMetadata().getName() + "-" + ordinal)));
     }
 
     /** Whether Elasticsearch does not start in this pod until its annotation is removed. */

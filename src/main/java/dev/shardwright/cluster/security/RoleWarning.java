@@ -1,19 +1,19 @@
 package dev.shardwright.cluster.security;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import dev.shardwright.api.FindingStatus;
-import java.util.stream.Stream;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.FindingStatus;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.RoleChecks.Definition;
 import dev.shardwright.cluster.security.RoleChecks.Role;
 import dev.shardwright.elasticsearch.role.RoleState;
 import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Names the roles of the spec that do not work. It is the last part of the condition CredentialsValid. */
 public final class RoleWarning {

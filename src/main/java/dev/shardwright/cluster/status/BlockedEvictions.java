@@ -18,7 +18,8 @@ final class BlockedEvictions {
         }
         return Finding.advice(Stream.of("no pod can be evicted until the cluster is green, so kubectl drain waits"
                 + " for these PodDisruptionBudgets: "
-                + ShortList.of(DisruptionBudgets.pools(report.cluster(), List.of()).keySet())));
+                + ShortList.of(
+                        DisruptionBudgets.pools(report.cluster(), List.of()).keySet())));
     }
 
     /** A node that returns, or a change that goes on, can still give the replica a place. */

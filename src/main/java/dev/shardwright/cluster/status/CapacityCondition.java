@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /** CapacityAtRisk: the disks fill up soon, or have no room for the shards of a lost node. */
 final class CapacityCondition {
-    private static final String HELP = ". Enlarge the volumes, add nodes, or delete indices that a snapshot has: others are lost";
+    private static final String HELP =
+            ". Enlarge the volumes, add nodes, or delete indices that a snapshot has: others are lost";
 
     private CapacityCondition() {}
 

@@ -1,18 +1,18 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.kubernetes.errors.ApplyFailure;
-import java.util.stream.Collectors;
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.plan.checks.RefusedRestart;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.kubernetes.errors.ApplyFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.api.NodePlanStatus;
-import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.util.Optional;
-import dev.shardwright.cluster.plan.problems.Problem;
-import dev.shardwright.cluster.plan.checks.RefusedRestart;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Why the operator cannot apply the spec. */
@@ -66,8 +66,8 @@ final class ChangeFindings {
     }
 
     static Stream<Finding> rules(ReconcileResult report) {
-        return firstOfEachReason(report.plan().nodes().stream()
-                .flatMap(node -> node.blockedBy().map(FOR_PEOPLE_TO_DECIDE::get).stream()
+        return firstOfEachReason(
+                report.plan().nodes().stream().flatMap(node -> node.blockedBy().map(FOR_PEOPLE_TO_DECIDE::get).stream()
                         .map(reason -> about(node.node(), reason, node.message()))));
     }
 
@@ -86,7 +86,9 @@ final class ChangeFindings {
 
     /** The other nodes are in status.plan. */
     private static Stream<Finding> firstOfEachReason(Stream<Finding> findings) {
-        return findings.collect(Collectors.toMap(Finding::reason, finding -> finding, (first, later) -> first, LinkedHashMap::new))
+        return findings
+                .collect(Collectors.toMap(
+                        Finding::reason, finding -> finding, (first, later) -> first, LinkedHashMap::new))
                 .values()
                 .stream();
     }
@@ -100,5 +102,4 @@ final class ChangeFindings {
                 || (node.view().isRegisteredByOthers()
                         && node.blockedBy().equals(Optional.of(NodeRule.RestartNotRegistered)));
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.cluster.observation.NodeCondition;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -8,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Texts for conditions: what is wrong, and what the operator waits for. */
 final class ConditionMessages {
@@ -116,7 +115,8 @@ final class ConditionMessages {
     }
 
     private static String missingPrimaries(Known known) {
-        String missing = "primary shards are missing (copies, with replicas: " + known.health().unassignedShards() + " unassigned, "
+        String missing = "primary shards are missing (copies, with replicas: "
+                + known.health().unassignedShards() + " unassigned, "
                 + known.health().initializingShards() + " starting)";
         return known.explanation()
                 .map(explanation -> explanation.text() + "; " + missing)
@@ -150,7 +150,10 @@ final class ConditionMessages {
             case Absent -> "no pod yet";
             case Scheduling -> "waiting for a host";
             case Starting -> "starting";
-            case Joining -> node.view().pod().filter(NodeCondition::hasBeenReady).isPresent() ? "running, but no longer ready" : "running, but not ready yet";
+            case Joining ->
+                node.view().pod().filter(NodeCondition::hasBeenReady).isPresent()
+                        ? "running, but no longer ready"
+                        : "running, but not ready yet";
             case Unready -> "another container is not ready";
             case Member -> "in the cluster";
             case Failing -> "failing";

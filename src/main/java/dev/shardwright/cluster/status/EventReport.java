@@ -34,8 +34,8 @@ public final class EventReport {
     public void write(
             ElasticCluster cluster, Optional<ElasticClusterStatus> before, ElasticClusterStatus after, Instant now) {
         changedConditions(before, after)
-                .forEach(condition ->
-                        events.write(cluster, type(condition, after), condition::getReason, condition.getMessage(), now));
+                .forEach(condition -> events.write(
+                        cluster, type(condition, after), condition::getReason, condition.getMessage(), now));
         TrialReport.skipped(before.map(ElasticClusterStatus::trials).orElse(List.of()), after.trials())
                 .forEach(message -> events.write(cluster, EventWriter.Type.Warning, TrialReport.SKIPPED, message, now));
         scaled(before.map(ElasticClusterStatus::autoscaling).orElse(List.of()), after.autoscaling())
@@ -67,13 +67,14 @@ public final class EventReport {
     static List<Condition> changedConditions(Optional<ElasticClusterStatus> before, ElasticClusterStatus after) {
         List<Condition> changed = new ArrayList<>();
         for (Condition condition : after.conditions()) {
-            Optional<Condition> earlier = before.flatMap(status -> Conditions.find(status.conditions(), condition.getType()));
+            Optional<Condition> earlier =
+                    before.flatMap(status -> Conditions.find(status.conditions(), condition.getType()));
             boolean same = earlier.filter(e -> e.getStatus().equals(condition.getStatus())
                             && e.getReason().equals(condition.getReason())
                             && type(e, before.orElseThrow()) == type(condition, after))
                     .isPresent();
             boolean leavesPlan = before.filter(PlannedChange::isIn).isPresent() && !isRequested(condition, after);
-if (!same && needsEvent(condition, earlier, leavesPlan)) {
+            if (!same && needsEvent(condition, earlier, leavesPlan)) {
                 changed.add(condition);
             }
         }

@@ -1,17 +1,17 @@
 package dev.shardwright.cluster.status;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import dev.shardwright.api.ConditionReason;
-import java.util.function.Function;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.problems.Problem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
 import java.util.Optional;
-import dev.shardwright.cluster.plan.problems.Problem;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a {@link StatusCheck} has found.
@@ -50,7 +50,8 @@ record Finding(ConditionReason reason, String subject, Instant deadline, String 
         for (NodePlan node : report.plan().nodes()) {
             deadline.apply(node)
                     .map(at -> report.now().isBefore(at) ? at : AT_ONCE)
-                    .ifPresent(at -> groups.computeIfAbsent(at, any -> new ArrayList<>()).add(node));
+                    .ifPresent(at ->
+                            groups.computeIfAbsent(at, any -> new ArrayList<>()).add(node));
         }
         return groups.entrySet().stream()
                 .map(group -> new Finding(

@@ -1,15 +1,15 @@
 package dev.shardwright.cluster.status;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.fabric8.kubernetes.api.model.Condition;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
-import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.api.FindingStatus;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The results of all {@link StatusCheck}s, and the condition Stalled that follows from them. */
@@ -65,7 +65,8 @@ final class Findings {
         if (all.isEmpty()) {
             return stalled(ConditionReason.NoActionNeeded, "no action needed");
         }
-        Finding first = all.stream().filter(finding -> !isAdvice(finding)).findFirst().orElse(all.getFirst());
+        Finding first =
+                all.stream().filter(finding -> !isAdvice(finding)).findFirst().orElse(all.getFirst());
         if (isAdvice(first)) {
             return stalled(first.reason(), all.stream().map(Finding::message).collect(Collectors.joining(". Also: ")));
         }
@@ -75,7 +76,8 @@ final class Findings {
                 .map(finding -> finding.reason().name())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return stalled(first.reason(), first.message() + (others.isEmpty() ? "" : ". More in status.findings: " + others));
+        return stalled(
+                first.reason(), first.message() + (others.isEmpty() ? "" : ". More in status.findings: " + others));
     }
 
     private Condition stalled(ConditionReason reason, String message) {

@@ -9,7 +9,6 @@ import dev.shardwright.cluster.observation.ResizeError;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
-import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes.Growth;
 import dev.shardwright.kubernetes.ShortList;
 import java.time.Instant;
@@ -33,7 +32,9 @@ final class KubernetesWaits {
                 .flatMap(cause -> Finding.ofNodes(
                         report,
                         reason(cause),
-                        node -> waitOf(report, node).filter(wait -> wait.cause() == cause).map(PodWait::until),
+                        node -> waitOf(report, node)
+                                .filter(wait -> wait.cause() == cause)
+                                .map(PodWait::until),
                         nodes -> cause == Cause.VOLUME && nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume)
                                 ? Advice.join(ConditionMessages.of(nodes), OTHER_CLASS)
                                 : ConditionMessages.of(nodes)));
@@ -45,7 +46,8 @@ final class KubernetesWaits {
                 report,
                 ConditionReason.PodsPending,
                 node -> waitOf(report, node)
-                        .filter(wait -> wait.cause() == Cause.TERMINATION || !node.message().isEmpty())
+                        .filter(wait -> wait.cause() == Cause.TERMINATION
+                                || !node.message().isEmpty())
                         .map(wait -> wait.lateFrom().orElse(Finding.AT_ONCE)),
                 ConditionMessages::of);
     }
@@ -110,11 +112,16 @@ final class KubernetesWaits {
     }
 
     private static List<Growth> failing(ReconcileResult report) {
-        return report.growing().stream().filter(growth -> growth.error().isPresent()).toList();
+        return report.growing().stream()
+                .filter(growth -> growth.error().isPresent())
+                .toList();
     }
 
     private static Optional<Instant> firstDeadline(List<Growth> volumes) {
-        return volumes.stream().flatMap(growth -> growth.error().stream()).map(ResizeError::until).min(Comparator.naturalOrder());
+        return volumes.stream()
+                .flatMap(growth -> growth.error().stream())
+                .map(ResizeError::until)
+                .min(Comparator.naturalOrder());
     }
 
     private static Optional<PodWait> waitOf(ReconcileResult report, NodePlan node) {

@@ -1,14 +1,12 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.plan.checks.MasterMajority;
-import java.util.stream.Stream;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.checks.MasterMajority;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The last cause of Stalled: nothing else is known to be wrong, but the cluster comes no closer to its spec. */
 final class NoProgress {
@@ -61,9 +60,12 @@ final class NoProgress {
         Condition reconciling = StatusReport.reconciling(report);
         List<String> parts = new ArrayList<>();
         report.doubt().map(MasterMajority::message).ifPresent(parts::add);
-        report.missing().stream().flatMap(node -> ownCause(node, report).stream()).limit(MOST_NODES).forEach(parts::add);
+        report.missing().stream()
+                .flatMap(node -> ownCause(node, report).stream())
+                .limit(MOST_NODES)
+                .forEach(parts::add);
         boolean knowsCause = !parts.isEmpty();
-if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
+        if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             parts.add(report.plan().bootstrap().message());
         }
         if (report.facts().isEmpty()) {
@@ -93,10 +95,12 @@ if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             parts.add(ReadyCondition.of(report).getMessage());
         }
         // A long message loses its end.
- parts.add(1, verdict);
- return new Finding(
+        parts.add(1, verdict);
+        return new Finding(
                 isAboutShards(report) ? ConditionReason.ShardsNotAllocated : ConditionReason.NoProgress,
-                subject, deadline, String.join("; ", parts));
+                subject,
+                deadline,
+                String.join("; ", parts));
     }
 
     /** If a node is missing, its shards are only a consequence. */
@@ -110,12 +114,17 @@ if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
 
     /** What its host or the node itself says about its absence. */
     private static Optional<String> ownCause(NodePlan node, ReconcileResult report) {
-        return node.view().pod().flatMap(pod -> NodeCondition.isOnSilentHost(pod)
-                ? Optional.of(node.node() + ": its host " + pod.getSpec().getNodeName()
-                        + " does not report. Start it again, or see docs/hosts.md")
-                : report.seen().elasticsearch().ownAnswerOf(pod)
-                        .filter(answer -> !answer.health().explanation().isEmpty())
-                        .map(answer -> node.node() + " " + answer.text()));
+        return node.view()
+                .pod()
+                .flatMap(pod -> NodeCondition.isOnSilentHost(pod)
+                        ? Optional.of(
+                                node.node() + ": its host " + pod.getSpec().getNodeName()
+                                        + " does not report. Start it again, or see docs/hosts.md")
+                        : report.seen()
+                                .elasticsearch()
+                                .ownAnswerOf(pod)
+                                .filter(answer -> !answer.health().explanation().isEmpty())
+                                .map(answer -> node.node() + " " + answer.text()));
     }
 
     private static String withoutAnswer(ElasticsearchFacts.PollFailure failure, boolean knowsCause) {

@@ -1,16 +1,16 @@
 package dev.shardwright.cluster.status;
 
-import java.util.stream.Collectors;
 import dev.shardwright.api.ConditionReason;
-import java.time.Duration;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.api.NodePlanStatus;
-import java.util.Optional;
 import dev.shardwright.cluster.resources.ReadinessProbe;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.shardwright.kubernetes.Timestamps;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Nodes that do not start, do not become ready, or elect no master. */
 final class NodeFindings {
@@ -65,12 +65,14 @@ final class NodeFindings {
         if (report.plan().readOnly()) {
             return Stream.empty();
         }
-        boolean reported = report.found(StatusCheck.UnreadyNode, ConditionReason.NodesNotReady).isPresent();
+        boolean reported = report.found(StatusCheck.UnreadyNode, ConditionReason.NodesNotReady)
+                .isPresent();
         return Finding.ofNodes(
                 report,
                 ConditionReason.NodesNotReady,
                 node -> Optional.ofNullable(report.unreadySince().get(node.node()))
-                        .filter(any -> report.missing().contains(node) && !node.view().isKeptUnreadyByOthers())
+                        .filter(any ->
+                                report.missing().contains(node) && !node.view().isKeptUnreadyByOthers())
                         .map(since -> reported ? Finding.AT_ONCE : since.plus(READINESS)),
                 nodes -> ConditionMessages.unready(nodes, report));
     }
@@ -93,5 +95,4 @@ final class NodeFindings {
                                 || (node.intent() == NodePlanStatus.Intent.Keep && ReadinessProbe.neverSucceeds(pod)))
                         .isPresent();
     }
-
 }

@@ -1,22 +1,20 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import java.util.List;
-import java.util.Optional;
-import io.fabric8.kubernetes.api.model.Pod;
 import dev.shardwright.api.BootstrapStatus;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import dev.shardwright.api.ConditionReason;
-import java.time.Duration;
-import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.cluster.plan.context.NodeView;
-import java.util.function.Predicate;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * "No action needed" must be earned. A formed cluster that does not serve, or has lost a member, needs a user unless something
@@ -44,7 +42,8 @@ final class Outage {
             return awaitsMajority(report) ? Set.of() : Set.of(Finding.CLUSTER);
         }
         Set<String> subjects = report.missing().stream()
-                .filter(node -> node.view().hasBeenMember() && node.view().member().isEmpty())
+                .filter(node ->
+                        node.view().hasBeenMember() && node.view().member().isEmpty())
                 .filter(node -> !returns(node, report))
                 .map(NodePlan::node)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -59,12 +58,17 @@ final class Outage {
 
     /** A restart of the operator loses the times, but not what the status already says. */
     static Stream<Finding> lasting(ReconcileResult report) {
-        Duration limit = report.seen().elasticsearch().pollFailure()
-                .filter(failure -> OF_CREDENTIALS.contains(failure.problem()) && report.missing().isEmpty())
+        Duration limit = report.seen()
+                .elasticsearch()
+                .pollFailure()
+                .filter(failure -> OF_CREDENTIALS.contains(failure.problem())
+                        && report.missing().isEmpty())
                 .map(any -> FOR_CREDENTIALS)
                 .orElse(LIMIT);
         return report.unattendedSince().entrySet().stream()
-                .map(down -> report.wasFound(StatusCheck.UnexplainedOutage, down.getKey()) ? Finding.AT_ONCE : down.getValue().plus(limit))
+                .map(down -> report.wasFound(StatusCheck.UnexplainedOutage, down.getKey())
+                        ? Finding.AT_ONCE
+                        : down.getValue().plus(limit))
                 .min(Comparator.naturalOrder())
                 .map(deadline -> NoProgress.diagnosis(
                         report,
@@ -78,7 +82,9 @@ final class Outage {
     static Stream<Finding> current(ReconcileResult report) {
         if (report.awaitsData() && !report.hibernates()) {
             return Stream.of(Finding.now(
-                    ConditionReason.Recovering, Finding.CLUSTER, "the Services open when the data of spec.restoreFrom is back"));
+                    ConditionReason.Recovering,
+                    Finding.CLUSTER,
+                    "the Services open when the data of spec.restoreFrom is back"));
         }
         if (!mustServe(report)) {
             return Stream.empty();
@@ -103,7 +109,9 @@ final class Outage {
 
     /** A master node that starts explains nothing if a majority of them runs already. */
     private static boolean awaitsMajority(ReconcileResult report) {
-        List<NodePlan> masters = formerMembers(report).filter(node -> node.view().isMasterEligible()).toList();
+        List<NodePlan> masters = formerMembers(report)
+                .filter(node -> node.view().isMasterEligible())
+                .toList();
         long running = masters.stream()
                 .filter(node -> node.view().pod().isPresent() && !returns(node, report))
                 .count();
@@ -131,6 +139,7 @@ final class Outage {
         ElasticsearchFacts facts = report.seen().elasticsearch();
         boolean wasFound = Stream.of(Finding.CLUSTER, pod.getMetadata().getName())
                 .anyMatch(subject -> report.wasFound(StatusCheck.UnexplainedOutage, subject));
-        return !NodeCondition.hasEndedItsStart(pod, facts) && (!wasFound || facts.ownAnswerOf(pod).isPresent());
+        return !NodeCondition.hasEndedItsStart(pod, facts)
+                && (!wasFound || facts.ownAnswerOf(pod).isPresent());
     }
 }

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodeRole;
@@ -42,7 +42,8 @@ final class PlannedChange {
     /** Whether the condition Ready has no other cause. */
     static boolean isOnlyCause(ReconcileResult report) {
         Condition ready = ReadyCondition.of(report);
-        return ConditionReason.PlannedDowntime.isOf(ready) || (ConditionReason.NodesMissing.isOf(ready) && explains(report));
+        return ConditionReason.PlannedDowntime.isOf(ready)
+                || (ConditionReason.NodesMissing.isOf(ready) && explains(report));
     }
 
     static boolean explains(ReconcileResult report) {

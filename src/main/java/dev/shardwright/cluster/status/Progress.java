@@ -97,7 +97,10 @@ final class Progress {
                 || report.hibernates()
                 || report.plan().nodes().stream()
                         .filter(node -> node.intent() != Intent.Keep)
-                        .anyMatch(node -> node.isAboutToStop() || node.blockedBy().map(NodeRule.TrialNotPassed::equals).orElse(true));
+                        .anyMatch(node -> node.isAboutToStop()
+                                || node.blockedBy()
+                                        .map(NodeRule.TrialNotPassed::equals)
+                                        .orElse(true));
     }
 
     static boolean waitsForShards(ReconcileResult report) {

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import java.util.stream.Collectors;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.kubernetes.Timestamps;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +44,8 @@ public final class ProgressWatch {
     public ReconcileResult follow(ReconcileResult result) {
         Map<String, Instant> earlier = unattended;
         unattended = Outage.unattended(result).stream()
-                .collect(Collectors.toUnmodifiableMap(subject -> subject, subject -> earlier.getOrDefault(subject, result.now())));
+                .collect(Collectors.toUnmodifiableMap(
+                        subject -> subject, subject -> earlier.getOrDefault(subject, result.now())));
         ReconcileResult report = result.withUnattended(unattended);
         if (!Progress.isAwaited(report)) {
             remember(Optional.empty());
@@ -53,7 +54,8 @@ public final class ProgressWatch {
         Long generation = report.cluster().getMetadata().getGeneration();
         Instant now = report.now();
         Wait before = (isFirstResult ? resumed(report) : current)
-                .flatMap(wait -> Objects.equals(wait.generation(), generation) ? Optional.of(wait) : afterEdit(wait, report))
+                .flatMap(wait ->
+                        Objects.equals(wait.generation(), generation) ? Optional.of(wait) : afterEdit(wait, report))
                 .orElseGet(() -> new Wait(generation, now, now, Map.of()));
         Wait after = next(before, report);
         remember(Optional.of(after));
@@ -65,7 +67,11 @@ public final class ProgressWatch {
         boolean removesCause = report.wasTrue(ConditionType.Stalled) && !NoProgress.wasFound(report);
         return removesCause || Progress.appliesSpec(report)
                 ? Optional.empty()
-                : Optional.of(new Wait(report.cluster().getMetadata().getGeneration(), report.now().plus(FIRST_FACTS), wait.lastProgress(), Map.of()));
+                : Optional.of(new Wait(
+                        report.cluster().getMetadata().getGeneration(),
+                        report.now().plus(FIRST_FACTS),
+                        wait.lastProgress(),
+                        Map.of()));
     }
 
     private void remember(Optional<Wait> wait) {
@@ -77,7 +83,8 @@ public final class ProgressWatch {
         Map<String, Long> marks = new HashMap<>(Progress.marks(report));
         // When a user has removed a reported cause, the cluster needs time again.
         report.reportedStall()
-                .filter(stall -> !NoProgress.wasFound(report) && !new Findings(report).isExplained(StatusCheck.Standstill, Finding.CLUSTER))
+                .filter(stall -> !NoProgress.wasFound(report)
+                        && !new Findings(report).isExplained(StatusCheck.Standstill, Finding.CLUSTER))
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
         Map<String, Long> highest = new HashMap<>(before.highest());
         marks.forEach((name, value) -> highest.merge(name, value, Math::max));
@@ -96,7 +103,8 @@ public final class ProgressWatch {
     private static Optional<Wait> resumed(ReconcileResult report) {
         Instant now = report.now();
         Instant stalled = now.minus(NoProgress.LIMIT).minusSeconds(1);
-        Optional<Instant> last = Optional.of(stalled).filter(any -> NoProgress.wasFound(report))
+        Optional<Instant> last = Optional.of(stalled)
+                .filter(any -> NoProgress.wasFound(report))
                 .or(() -> waitsSince(report).map(since -> latest(Stream.of(since, stalled.plus(FIRST_LOOK)))));
         return last.map(
                 at -> new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));

@@ -1,13 +1,12 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.api.FindingStatus;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.FindingStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.capacity.CapacityRisk;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -29,6 +28,7 @@ import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -67,7 +67,7 @@ public record ReconcileResult(
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
         Map<String, Instant> unattendedSince,
-Optional<Instant> lastProgress,
+        Optional<Instant> lastProgress,
         StatusAdditions additions,
         Instant now) {
 
@@ -95,7 +95,9 @@ Optional<Instant> lastProgress,
                 failures,
                 pollMode,
                 capacity,
-                unreadySince, Map.of(), Optional.empty(),
+                unreadySince,
+                Map.of(),
+                Optional.empty(),
                 StatusAdditions.NONE,
                 now);
     }
@@ -199,7 +201,11 @@ Optional<Instant> lastProgress,
         Stream<Instant> certificates = credentials.certificates().stream()
                 .flatMap(certificate -> Timestamps.parse(certificate.notAfter()).stream())
                 .filter(end -> end.isBefore(now.plus(NEAR)));
-        return Stream.of(plan.deadlines(seen), new Findings(this).deadlines(), PlannedChange.deadline(this).stream(), certificates)
+        return Stream.of(
+                        plan.deadlines(seen),
+                        new Findings(this).deadlines(),
+                        PlannedChange.deadline(this).stream(),
+                        certificates)
                 .flatMap(moments -> moments);
     }
 
@@ -226,7 +232,8 @@ Optional<Instant> lastProgress,
                     .map(stalled -> Finding.now(reason, Finding.CLUSTER, stalled.getMessage()));
         }
         return storedFindings().stream()
-                .filter(found -> check.name().equals(found.check()) && reason.name().equals(found.reason()))
+                .filter(found ->
+                        check.name().equals(found.check()) && reason.name().equals(found.reason()))
                 .findFirst()
                 .map(found -> Finding.now(reason, found.subject(), found.message()));
     }
@@ -242,7 +249,10 @@ Optional<Instant> lastProgress,
                 .filter(node -> node.state() == State.Member)
                 .anyMatch(node -> pools.isEmpty()
                         || pools.contains(node.pool())
-                        || node.view().pod().flatMap(pod -> Labels.label(pod, Labels.SERVES_HTTP)).isPresent());
+                        || node.view()
+                                .pod()
+                                .flatMap(pod -> Labels.label(pod, Labels.SERVES_HTTP))
+                                .isPresent());
     }
 
     /** The volumes that are smaller than the spec requires. */

@@ -72,7 +72,8 @@ final class RedShardAdvice {
                     + " looks for one. The last step is to give the shard up, with all its documents";
         }
         RecoveryPoint known = point.orElseThrow();
-        return ". Otherwise, if a snapshot has the index, restore it in place, which loses its writes since the snapshot: " + why
+        return ". Otherwise, if a snapshot has the index, restore it in place, which loses its writes since the snapshot: "
+                + why
                 + " prints the Restore, or says that no snapshot has it. The newest snapshot is "
                 + known.newest()
                 + (known.newest().equals(known.snapshot()) ? " of " + known.startedAt() : "");

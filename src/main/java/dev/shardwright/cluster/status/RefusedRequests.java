@@ -1,12 +1,10 @@
 package dev.shardwright.cluster.status;
 
-import java.util.stream.Stream;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.ServerState;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
@@ -14,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Elasticsearch answers, but refuses what the operator needs, and only a user can end that. */
 final class RefusedRequests {
@@ -29,13 +28,18 @@ final class RefusedRequests {
     }
 
     static Stream<Finding> of(ReconcileResult report) {
-        Instant deadline = report.seen().elasticsearch().pollFailure()
+        Instant deadline = report.seen()
+                .elasticsearch()
+                .pollFailure()
                 .filter(failure -> failure.serverState().isPresent() && !isOfLicense(failure))
                 .map(failure -> failure.since().plus(OVERLOAD))
                 .orElse(Finding.AT_ONCE);
         return Stream.concat(
-                ofPoll(report).stream().map(message -> new Finding(ConditionReason.RequestsRefused, Finding.CLUSTER, deadline, message)),
-                ofRegistration(report).stream().map(message -> Finding.now(ConditionReason.RequestsRefused, Finding.CLUSTER, message)));
+                ofPoll(report).stream()
+                        .map(message ->
+                                new Finding(ConditionReason.RequestsRefused, Finding.CLUSTER, deadline, message)),
+                ofRegistration(report).stream()
+                        .map(message -> Finding.now(ConditionReason.RequestsRefused, Finding.CLUSTER, message)));
     }
 
     private static Optional<String> ofPoll(ReconcileResult report) {

@@ -25,22 +25,25 @@ final class ShardFindings {
 
     static Stream<Finding> of(ReconcileResult report) {
         Optional<AllocationExplanation> refused = refused(report);
-        boolean isAboutFiles =
-                refused.filter(shard -> shard.hasGivenUp() || shard.hasNoValidCopy()).isPresent();
+        boolean isAboutFiles = refused.filter(shard -> shard.hasGivenUp() || shard.hasNoValidCopy())
+                .isPresent();
         if (!isAboutFiles && isRedWithoutHotTier(report)) {
-            return Stream.of(Finding.now(
-                    ConditionReason.HotTierMissing,
-                    Finding.CLUSTER,
-                    "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools"));
+            return Stream.of(
+                    Finding.now(
+                            ConditionReason.HotTierMissing,
+                            Finding.CLUSTER,
+                            "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools"));
         }
         if (refused.isEmpty()) {
             return Stream.empty();
         }
         AllocationExplanation shard = refused.get();
         // A new node brings a place, but no copy. Without any data node, a restore needs that place too.
-        boolean needsPlace = !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
+        boolean needsPlace =
+                !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
         if (lacksDataOfClients(report)
-                && absentDataNodes(report).stream().noneMatch(node -> needsPlace || node.view().hasBeenMember())) {
+                && absentDataNodes(report).stream()
+                        .noneMatch(node -> needsPlace || node.view().hasBeenMember())) {
             // A cluster that needs a user gets no new time when another shard is explained.
             Instant deadline = report.wasTrue(ConditionType.Stalled)
                     ? Finding.AT_ONCE
@@ -95,13 +98,17 @@ final class ShardFindings {
 
     /** A recovery and a takeover report their shards themselves. */
     private static boolean lacksDataOfClients(ReconcileResult report) {
-        return report.isRed() && !report.awaitsData() && !report.hibernates() && !report.plan().takesOver();
+        return report.isRed()
+                && !report.awaitsData()
+                && !report.hibernates()
+                && !report.plan().takesOver();
     }
 
     private static List<NodePlan> absentDataNodes(ReconcileResult report) {
         List<NodePlan> missing = report.missing();
         return report.plan().nodes().stream()
-                .filter(node -> node.view().holdsShards() && node.view().member().isEmpty())
+                .filter(node ->
+                        node.view().holdsShards() && node.view().member().isEmpty())
                 .filter(node -> node.view().pod().isPresent() || missing.contains(node))
                 .toList();
     }
@@ -126,5 +133,4 @@ final class ShardFindings {
                         .filter(health -> health.status() == ClusterHealth.Status.RED && health.unassignedShards() > 0)
                         .isPresent();
     }
-
 }

@@ -108,7 +108,8 @@ final class SickNodes {
     private static boolean allMastersHaveStarted(ReconcileResult report) {
         return report.plan().nodes().stream()
                 .filter(node -> node.view().isMasterEligible() && node.view().hasBeenMember())
-                .allMatch(node -> ownAnswer(node, report).filter(OwnAnswer::hasOpenPort).isPresent());
+                .allMatch(node ->
+                        ownAnswer(node, report).filter(OwnAnswer::hasOpenPort).isPresent());
     }
 
     private static Optional<OwnAnswer> ownAnswer(NodePlan node, ReconcileResult report) {

@@ -1,11 +1,11 @@
 package dev.shardwright.cluster.status;
 
-import java.util.List;
-import java.util.stream.Stream;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.cluster.plan.problems.Problem;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the backups of a cluster, and the permissions of the operator, add to its status.
@@ -20,11 +20,16 @@ public record StatusAdditions(
         Optional<Problem> problem,
         List<String> advice,
         Optional<String> newest) {
-    public static final StatusAdditions NONE = new StatusAdditions(
-            Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+    public static final StatusAdditions NONE =
+            new StatusAdditions(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     public StatusAdditions withAdvice(Optional<String> other) {
-        return new StatusAdditions(recovery, recoveryPoint, problem, Stream.concat(advice.stream(), other.stream()).toList(), newest);
+        return new StatusAdditions(
+                recovery,
+                recoveryPoint,
+                problem,
+                Stream.concat(advice.stream(), other.stream()).toList(),
+                newest);
     }
 
     String progress() {

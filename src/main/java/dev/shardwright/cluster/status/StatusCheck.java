@@ -1,14 +1,11 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.operator.lease.Election;
 import dev.shardwright.cluster.plan.checks.FailedStep;
-import java.util.function.Function;
 import dev.shardwright.cluster.plan.problems.Problem;
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.model.annotation.Version;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** All checks behind the condition Stalled, the most urgent first. Their names are stored in status.findings. */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
@@ -19,7 +16,9 @@ enum StatusCheck {
     SickNode(Kind.CAUSE_OF_OUTAGE, SickNodes::of),
     RefusedObject(Kind.CAUSE, ChangeFindings::refusedObjects),
     Recovery(Kind.CAUSE_OF_OUTAGE, report -> Finding.of(report.additions().problem())),
-    Trial(Kind.CAUSE, report -> Finding.of(TrialReport.failure(report.plan().trials().toStatus()))),
+    Trial(
+            Kind.CAUSE,
+            report -> Finding.of(TrialReport.failure(report.plan().trials().toStatus()))),
     RefusedRequest(Kind.CAUSE_OF_OUTAGE, RefusedRequests::of),
     RefusedStep(Kind.CAUSE, report -> Finding.of(FailedStep.problem(report.seen(), report.plan()))),
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
@@ -35,9 +34,15 @@ enum StatusCheck {
             .map(message -> Finding.now(ConditionReason.WritesBlocked, Finding.CLUSTER, message))),
     BlockedDrain(Kind.CAUSE, report -> Finding.of(DrainInUpgrade.problem(report))),
     BlockedRestart(Kind.CAUSE, ChangeFindings::refusedRestart),
-    ShrunkVolume(Kind.CAUSE, report -> Finding.of(VolumeSizes.shrunk(report.cluster(), report.seen(), report.plan().nodes()))),
+    ShrunkVolume(
+            Kind.CAUSE,
+            report -> Finding.of(VolumeSizes.shrunk(
+                    report.cluster(), report.seen(), report.plan().nodes()))),
     VolumeClass(Kind.CAUSE, report -> Finding.of(report.volumeAttributes().problem())),
-    Version(Kind.CAUSE, report -> Finding.of(report.difference().filter(found -> found.reason() == ConditionReason.VersionDiffers))),
+    Version(
+            Kind.CAUSE,
+            report ->
+                    Finding.of(report.difference().filter(found -> found.reason() == ConditionReason.VersionDiffers))),
     Standstill(Kind.STANDSTILL, NoProgress::of),
     Election(Kind.WAIT, report -> NodeFindings.election(report, false)),
     PendingPod(Kind.WAIT, KubernetesWaits::pending),
@@ -45,13 +50,19 @@ enum StatusCheck {
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
     Credentials(Kind.ADVICE, report -> report.credentials().warnings().stream()
-            .map(warning -> Finding.now(ConditionReason.ActionRecommended, warning.reason().name(), warning.message()))),
-    Capacity(Kind.ADVICE, report -> Finding.advice(CapacityCondition.of(report).stream()
-            .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
+            .map(warning -> Finding.now(
+                    ConditionReason.ActionRecommended, warning.reason().name(), warning.message()))),
+    Capacity(
+            Kind.ADVICE,
+            report -> Finding.advice(CapacityCondition.of(report).stream()
+                    .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
     Allocation(Kind.ADVICE, ShardFindings::advice),
     Evictions(Kind.ADVICE, BlockedEvictions::of),
-    Difference(Kind.ADVICE, report -> Finding.advice(report.difference().stream()
-            .filter(found -> found.reason() != ConditionReason.VersionDiffers).map(Problem::message)));
+    Difference(
+            Kind.ADVICE,
+            report -> Finding.advice(report.difference().stream()
+                    .filter(found -> found.reason() != ConditionReason.VersionDiffers)
+                    .map(Problem::message)));
 
     /** A general finding is left out when an earlier one names its cause. */
     private enum Kind {

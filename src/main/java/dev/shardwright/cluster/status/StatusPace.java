@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import java.util.Set;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides when the status of one cluster is written, and when a failed write is repeated. */
 public final class StatusPace {
@@ -24,7 +24,11 @@ public final class StatusPace {
     private static final int MOST_DOUBLINGS = 4;
 
     private static final Set<ConditionReason> SHORT_WAITS = Set.of(
-            ConditionReason.NoActionNeeded, ConditionReason.PodsPending, ConditionReason.PlannedDowntime, ConditionReason.Recovering, ConditionReason.Disrupted);
+            ConditionReason.NoActionNeeded,
+            ConditionReason.PodsPending,
+            ConditionReason.PlannedDowntime,
+            ConditionReason.Recovering,
+            ConditionReason.Disrupted);
 
     private final StatusGate<ElasticClusterStatus> gate = new StatusGate<>(StatusPace::significant);
     private int refusalsInARow;
@@ -52,7 +56,7 @@ public final class StatusPace {
                 status.clusterUUID(),
                 status.bootstrap(),
                 status.lastRestart(),
- PlannedChange.isIn(status),
+                PlannedChange.isIn(status),
                 status.recovery() == null ? null : status.recovery().state(),
                 status.recoveryPoint() == null
                         ? null
@@ -71,15 +75,14 @@ public final class StatusPace {
     /** Every new pod is pending for a moment, and Ready shows the other waits at once. So they are small changes. */
     private static List<String> significantOf(Condition condition) {
         boolean isStalled = ConditionType.Stalled.name().equals(condition.getType());
-if (isStalled && SHORT_WAITS.stream().anyMatch(reason -> reason.isOf(condition))) {
+        if (isStalled && SHORT_WAITS.stream().anyMatch(reason -> reason.isOf(condition))) {
             return Arrays.asList(condition.getType(), condition.getStatus());
         }
-        
+
         return Arrays.asList(
                 condition.getType(),
                 condition.getStatus(),
                 condition.getReason(),
-                
                 isStalled ? condition.getMessage() : null);
     }
 

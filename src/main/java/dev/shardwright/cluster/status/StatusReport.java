@@ -31,7 +31,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Creates the status of an ElasticCluster after a reconcile. */
@@ -66,8 +65,8 @@ public final class StatusReport {
                 report.plan().snapshots().since().map(Timestamps::text).orElse(null),
                 report.additions().recovery().orElse(null),
                 report.additions().recoveryPoint().orElse(null),
- findings.toStatus(),
- PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null);
+                findings.toStatus(),
+                PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null);
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */
@@ -123,7 +122,9 @@ public final class StatusReport {
         if (report.seen().upgrade().isPresent()) {
             return next;
         }
-        return Conditions.find(report.cluster(), next.getType()).filter(earlier -> Objects.equals(earlier.getObservedGeneration(), next.getObservedGeneration())).orElse(next);
+        return Conditions.find(report.cluster(), next.getType())
+                .filter(earlier -> Objects.equals(earlier.getObservedGeneration(), next.getObservedGeneration()))
+                .orElse(next);
     }
 
     private static Optional<String> lowestVersion(Optional<ElasticsearchFacts.Known> facts) {

@@ -31,7 +31,8 @@ record ExceptionChain(List<Link> links) {
     }
 
     private static Link link(String exception) {
-        String text = exception.substring(0, Math.min(exception.length(), LONGEST_LINK)).split("\n\t", 2)[0];
+        String text = exception.substring(0, Math.min(exception.length(), LONGEST_LINK))
+                .split("\n\t", 2)[0];
         Matcher header = TYPE.matcher(text);
         return header.lookingAt()
                 ? new Link(header.group("type").replace("_", ""), text.substring(header.end()))

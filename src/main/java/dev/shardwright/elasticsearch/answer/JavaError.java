@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
 public final class JavaError {
     private static final int MOST_CAUSES = 3;
 
-    private static final Pattern HEADER = Pattern.compile("(?:Exception in thread \"[^\"]*\" )?"
-            + "(?<relation>Caused by: |Likely root cause: |Suppressed: )?"
-            + "(?:[a-z][\\w]*\\.)*+(?<type>[A-Z][\\w$]*(?:Exception|Error|ExceptionWrapper))(?:: ?(?<message>.*)|\\[(?<short>.*)];?)?");
+    private static final Pattern HEADER = Pattern.compile(
+            "(?:Exception in thread \"[^\"]*\" )?"
+                    + "(?<relation>Caused by: |Likely root cause: |Suppressed: )?"
+                    + "(?:[a-z][\\w]*\\.)*+(?<type>[A-Z][\\w$]*(?:Exception|Error|ExceptionWrapper))(?:: ?(?<message>.*)|\\[(?<short>.*)];?)?");
 
     private static final Pattern FRAME = Pattern.compile(
             "at (\\S+\\(.*|.*:\\d+:\\d+\\)?|.* \\(<anonymous>\\))|\\.\\.\\. (\\d+ more|suppressed).*|<<<truncated>>>");

@@ -30,8 +30,11 @@ public final class OriginRule {
             .or(says("not valid for the object's (storage class|access tier)|^Snapshot has no segments file"));
 
     private static final Predicate<Link> OF_DEFINITION = is("MapperParsing|Mapper")
-            .or(is("IllegalArgument")
-                    .and(says("^(IOException while reading |failed to build synonyms|Could not load codec|An SPI class )")));
+            .or(
+                    is("IllegalArgument")
+                            .and(
+                                    says(
+                                            "^(IOException while reading |failed to build synonyms|Could not load codec|An SPI class )")));
 
     private static final Predicate<Link> OF_CREDENTIALS = status("401|403")
             .or(is("AccessDenied|ExpiredToken|ClientAuthentication|CredentialUnavailable"))
@@ -52,7 +55,8 @@ public final class OriginRule {
     public static ErrorOrigin ofSnapshot(String failureOfShard) {
         List<Link> chain = ExceptionChain.of(failureOfShard).links();
         ErrorOrigin origin = of(chain);
-        boolean isOfLocalFile = has(chain, CORRUPT.or(is("IndexFormatToo(Old|New)")).or(MISSING.and(ON_NODE)));
+        boolean isOfLocalFile =
+                has(chain, CORRUPT.or(is("IndexFormatToo(Old|New)")).or(MISSING.and(ON_NODE)));
         return origin != ErrorOrigin.REPOSITORY && isOfLocalFile ? ErrorOrigin.NODE : origin;
     }
 

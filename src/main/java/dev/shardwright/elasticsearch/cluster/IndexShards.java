@@ -57,7 +57,9 @@ public record IndexShards(String index, List<Copy> copies) {
             Matcher node = NODE.matcher(parts[1]);
             String step = node.find() ? parts[0].replace(node.group(2), node.group(1)) : parts[0];
             // Frames and suppressed exceptions are indented, and a further cause can follow them.
-            List<String> lines = parts[1].lines().map(line -> line.startsWith("\t") ? "" : line).toList();
+            List<String> lines = parts[1].lines()
+                    .map(line -> line.startsWith("\t") ? "" : line)
+                    .toList();
             return JavaError.in(lines).map(cause -> cause + " (" + step + ")").orElse(details);
         }
     }

@@ -29,8 +29,9 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
     /** In newer versions, _nodes/stats/fs waits for a master. If the volume cannot be read, the answer has no sizes. */
     static final String DISK = "/_cluster/stats/nodes/_local?filter_path=nodes.fs";
 
-    private static final String ONLY_IN_LOG = "this version says why only in its log. With \"this node is unhealthy\", its"
-            + " volume takes no writes: see docs/runbooks/NodesMissing.md";
+    private static final String ONLY_IN_LOG =
+            "this version says why only in its log. With \"this node is unhealthy\", its"
+                    + " volume takes no writes: see docs/runbooks/NodesMissing.md";
 
     private static final String UNHEALTHY = "this node is unhealthy: ";
 

@@ -45,7 +45,8 @@ public record ShardCopy(
      * @param failedAt when it has last failed, by the clock of the elected master
      * @param refused whether the master has found no valid copy, or no node that may take it
      */
-    public record History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt, boolean refused) {
+    public record History(
+            Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt, boolean refused) {
         public static final History NONE = new History(Set.of(), Optional.empty(), Optional.empty());
 
         public History(Set<String> failedOn, Optional<String> lastNode, Optional<Instant> failedAt) {

@@ -77,7 +77,8 @@ public sealed interface UpgradeSnapshotRule {
     }
 
     private static String progress(Condition succeeded, Snapshot snapshot) {
-        return succeeded.getReason() + "/" + Objects.requireNonNullElse(snapshot.getStatus().percent(), 0);
+        return succeeded.getReason() + "/"
+                + Objects.requireNonNullElse(snapshot.getStatus().percent(), 0);
     }
 
     private static UpgradeSnapshotRule failed(String message) {

@@ -27,7 +27,7 @@ public final class Conditions {
             String status,
             Reason reason,
             String message) {
-        
+
         String since = find(resource, type)
                 .filter(c -> c.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)

@@ -240,7 +240,8 @@ public record RecoveryRule(
     private static boolean hasFoundDamage(Restore failed, SnapshotRepository repository) {
         Instant start = Timestamps.parse(failed.getStatus().startedAt()).orElse(Instant.MIN);
         return Doubt.in(repository)
-                .filter(doubt -> !Timestamps.parse(doubt.foundAt()).orElse(Instant.MAX).isBefore(start))
+                .filter(doubt ->
+                        !Timestamps.parse(doubt.foundAt()).orElse(Instant.MAX).isBefore(start))
                 .isPresent();
     }
 

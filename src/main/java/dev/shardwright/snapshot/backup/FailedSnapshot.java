@@ -75,7 +75,8 @@ record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferen
             return Optional.empty();
         }
         SnapshotInfo.FailedShard shard = first.get();
-        String node = shard.node().isPresent() ? " on node " + nodeName(shard.node().get()) : "";
+        String node =
+                shard.node().isPresent() ? " on node " + nodeName(shard.node().get()) : "";
         String error = JavaError.in(List.of(shard.reason())).orElse(shard.reason());
         return Optional.of(shard.origin()
                 .explain("shard " + shard.shard() + " of " + shard.index() + node + ": "

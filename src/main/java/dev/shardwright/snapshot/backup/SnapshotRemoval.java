@@ -93,7 +93,8 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
                     SnapshotReason.SnapshotKept,
                     "snapshot " + status.snapshot() + " is kept in repository " + repository
                             + ": its deletionPolicy Delete is from an earlier version of the operator, not from a user."
-                            + " To delete it, and lose what no other snapshot has: DELETE /_snapshot/" + repository + "/" + status.snapshot());
+                            + " To delete it, and lose what no other snapshot has: DELETE /_snapshot/" + repository
+                            + "/" + status.snapshot());
         }
     }
 

@@ -143,7 +143,8 @@ final class SnapshotReport {
                 .findFirst()
                 .map(shard -> ShortText.of(ErrorText.steady(shard.reason()), 2 * LONGEST_REASON) + ": ")
                 .orElse("");
-        String message = cause.map(text -> text + ". ").orElse(error) + info.shards().failed() + " of " + info.shards().total()
+        String message = cause.map(text -> text + ". ").orElse(error)
+                + info.shards().failed() + " of " + info.shards().total()
                 + " shards are not in the snapshot, see status.failures. The other indices can be restored. To"
                 + " restore these indices without the missing shards, set spec.partial: true in the Restore";
         return with(ended(info, counts, endOf(info)), "False", SnapshotReason.Partial, message, null);

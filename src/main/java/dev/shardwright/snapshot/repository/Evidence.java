@@ -44,10 +44,12 @@ public record Evidence(RepositoryStatuses statuses, SnapshotRepository used, Opt
             Optional<Doubt> doubt = Doubt.in(repository).filter(Doubt::hasUnreadData);
             Optional<Doubt> failed = FailedReadRule.in(repository);
             if (doubt.isPresent() || failed.isPresent()) {
-                reading.get().ifPresent(read -> write(repository, status -> {
-                    doubt.ifPresent(open -> status.doubt(DoubtRule.after(open, read)));
-                    return status.failedRead(failed.flatMap(open -> FailedReadRule.after(open, read)).orElse(null));
-                }));
+                reading.get()
+                        .ifPresent(read -> write(repository, status -> {
+                            doubt.ifPresent(open -> status.doubt(DoubtRule.after(open, read)));
+                            return status.failedRead(failed.flatMap(open -> FailedReadRule.after(open, read))
+                                    .orElse(null));
+                        }));
             }
         }
     }

@@ -341,11 +341,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             : "these nodes have not verified the repository yet: " + String.join(", ", missing));
         }
         memory.verification = Optional.of(new Verification(credentials, uuid, Optional.of(nodes), pods));
-        run.write(report().verified(
-                        start, nodes.size(), registered.get(), own(registered.get()), read, notDurable, doubt)
-                .toBuilder()
-                .failedRead(doubts.failedReadAfterCheck(read).orElse(null))
-                .build());
+        run.write(
+                report()
+                        .verified(start, nodes.size(), registered.get(), own(registered.get()), read, notDurable, doubt)
+                        .toBuilder()
+                        .failedRead(doubts.failedReadAfterCheck(read).orElse(null))
+                        .build());
     }
 
     /** If the storage does not last, that is the probable cause of snapshots that cannot be read. */

@@ -50,14 +50,16 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
         }
         if (!writers.isEmpty()) {
             obstacles.add(new Obstacle(
-                    SnapshotReason.AliasConflict,
-                    "these aliases would have two write indices: " + ShortList.of(writers)).specAdvice(ADVICE));
+                            SnapshotReason.AliasConflict,
+                            "these aliases would have two write indices: " + ShortList.of(writers))
+                    .specAdvice(ADVICE));
         }
         if (!names.isEmpty()) {
             obstacles.add(new Obstacle(
-                    SnapshotReason.AliasConflict,
-                    "the restored indices have aliases with the names of existing indices or data streams: "
-                            + ShortList.of(names)).specAdvice(ADVICE));
+                            SnapshotReason.AliasConflict,
+                            "the restored indices have aliases with the names of existing indices or data streams: "
+                                    + ShortList.of(names))
+                    .specAdvice(ADVICE));
         }
     }
 

@@ -56,8 +56,8 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         }
         if (spec.compareWith() == null && counts.isEmpty()) {
             obstacles.add(new Obstacle(
-                    SnapshotReason.NothingToCompareWith,
-                    "the expected number of documents is not known, because the counts are missing or cannot be read")
+                            SnapshotReason.NothingToCompareWith,
+                            "the expected number of documents is not known, because the counts are missing or cannot be read")
                     .specAdvice(": set spec.snapshotRef to a Snapshot that counted"
                             + " them, spec.compareWith to a cluster that has them, or spec.verification to None"));
             return;
@@ -68,9 +68,10 @@ record Expectations(RestoreSpec spec, Optional<Counts> counts) {
         if (!exceptions.isEmpty() && exceptions.size() == chosen.targets().size()) {
             Map.Entry<String, String> first = exceptions.entrySet().iterator().next();
             obstacles.add(new Obstacle(
-                    SnapshotReason.NothingToCompareWith,
-                    "none of the indices can be compared, for example " + first.getKey() + " (" + first.getValue()
-                            + ")").specAdvice(": set spec.verification to None"));
+                            SnapshotReason.NothingToCompareWith,
+                            "none of the indices can be compared, for example " + first.getKey() + " ("
+                                    + first.getValue() + ")")
+                    .specAdvice(": set spec.verification to None"));
         } else if (spec.verification() == Verification.CountsAndSamples && !areRemembered()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.NothingToCompareWith,

@@ -21,11 +21,13 @@ final class GlobalStateReadiness {
             return Optional.empty();
         }
         return Optional.of(new Obstacle(
-                SnapshotReason.PodsWouldBecomeUnready,
-                "spec.includeGlobalState: this version of Elasticsearch closes its readiness port after a restore of"
-                        + " the global state, and the pods of " + pools + " use this port as their readiness probe."
-                        + " Change spec.update.restartTrigger of ElasticCluster " + cluster + ", so that its pods get"
-                        + " another probe. If a podTemplate sets this probe, remove it")
+                        SnapshotReason.PodsWouldBecomeUnready,
+                        "spec.includeGlobalState: this version of Elasticsearch closes its readiness port after a restore of"
+                                + " the global state, and the pods of " + pools
+                                + " use this port as their readiness probe."
+                                + " Change spec.update.restartTrigger of ElasticCluster " + cluster
+                                + ", so that its pods get"
+                                + " another probe. If a podTemplate sets this probe, remove it")
                 .specAdvice(". When all pods are replaced, create a new Restore"));
     }
 }

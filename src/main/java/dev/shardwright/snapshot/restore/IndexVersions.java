@@ -51,8 +51,9 @@ record IndexVersions(ServerIdentity server, Optional<String> license) {
                     + advice);
         } else if (!WITH_ARCHIVES.contains(license.get())) {
             obstacles.add(new Obstacle(
-                    SnapshotReason.IndexTooOld,
-                    message + "The license of the cluster (" + license.get() + ") does not include archive indices")
+                            SnapshotReason.IndexTooOld,
+                            message + "The license of the cluster (" + license.get()
+                                    + ") does not include archive indices")
                     .specAdvice(". " + advice));
         }
     }

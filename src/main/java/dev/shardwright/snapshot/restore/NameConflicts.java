@@ -106,7 +106,8 @@ final class NameConflicts {
     private void checkOthers(Map<String, String> targets, List<String> streams) {
         facts.unreadable().stream()
                 .filter(index -> targets.containsValue(index.name()) || streams.contains(index.name()))
-                .forEach(index -> obstacles.add(inTheWay("index " + index.name() + " already exists, and " + index.why())));
+                .forEach(index ->
+                        obstacles.add(inTheWay("index " + index.name() + " already exists, and " + index.why())));
         List<String> aliases = facts.aliases().stream()
                 .map(AliasInfo::alias)
                 .filter(a -> targets.containsValue(a) || streams.contains(a))
@@ -128,9 +129,10 @@ final class NameConflicts {
     private Obstacle existing(List<DataStreamInfo> streams, Map<String, String> targets) {
         Map<Boolean, List<String>> stored = streams.stream()
                 .flatMap(stream -> stream.all().stream())
-                .collect(Collectors.partitioningBy(name ->
-                        targets.containsValue(name) && find(name).filter(members::isNewer).isEmpty()));
-        List<String> restorable = stored.get(true).stream().filter(targets::containsKey).toList();
+                .collect(Collectors.partitioningBy(name -> targets.containsValue(name)
+                        && find(name).filter(members::isNewer).isEmpty()));
+        List<String> restorable =
+                stored.get(true).stream().filter(targets::containsKey).toList();
         String problem = "these data streams already exist and cannot be overwritten: "
                 + ShortList.of(streams.stream().map(DataStreamInfo::name).toList())
                 + ". The snapshot lacks "

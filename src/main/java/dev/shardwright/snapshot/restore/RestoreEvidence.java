@@ -58,8 +58,10 @@ record RestoreEvidence(
             RestorePolicy policy = RestorePolicy.of(run.resource());
             throw new FailedException(
                     SnapshotReason.RestoreFailed,
-                    origin.explain("nothing was restored: " + ErrorText.of(why)) 
-                            + (policy.isIsolated() || policy.isAttempt() ? "" : ". To try again, create a new Restore"));
+                    origin.explain("nothing was restored: " + ErrorText.of(why))
+                            + (policy.isIsolated() || policy.isAttempt()
+                                    ? ""
+                                    : ". To try again, create a new Restore"));
         }
     }
 

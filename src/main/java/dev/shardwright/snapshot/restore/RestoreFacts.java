@@ -57,7 +57,8 @@ record RestoreFacts(
     /** The data stream of the cluster that has this index. */
     Optional<String> streamOf(String index) {
         return streams.stream()
-                .filter(stream -> stream.indices().contains(index) || stream.failures().contains(index))
+                .filter(stream ->
+                        stream.indices().contains(index) || stream.failures().contains(index))
                 .map(DataStreamInfo::name)
                 .findFirst();
     }

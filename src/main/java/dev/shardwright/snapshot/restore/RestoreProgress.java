@@ -120,10 +120,9 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     /** The same, also while other shards are being restored. */
     Optional<String> firstFailure() {
-        return error().map(ShardError::explain).or(() -> primaries()
-                .filter(p -> isGivenUp(p.copy()))
-                .findFirst()
-                .map(p -> NOT_RESTORED + describe(p)));
+        return error().map(ShardError::explain)
+                .or(() ->
+                        primaries().filter(p -> isGivenUp(p.copy())).findFirst().map(p -> NOT_RESTORED + describe(p)));
     }
 
     /** The error of a node that has tried to restore a shard. */

@@ -186,7 +186,9 @@ record RestoreRecord(
         Map<String, Identity> opening = new TreeMap<>();
         closing.forEach(name -> opening.put(name, inTheWay.get(name)));
         Map<String, RestoredIndex> wanted = new TreeMap<>(Copies.of(made));
-        coverage().keptSettings().forEach((name, kept) -> wanted.computeIfPresent(name, (same, index) -> index.with(kept)));
+        coverage()
+                .keptSettings()
+                .forEach((name, kept) -> wanted.computeIfPresent(name, (same, index) -> index.with(kept)));
         return new SettingsChange(wanted, opening, SettingsChange.Scope.All);
     }
 

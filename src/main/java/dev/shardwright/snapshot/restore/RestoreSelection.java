@@ -71,8 +71,10 @@ final class RestoreSelection {
         }
         indices.forEach(this::selectIndex);
         snapshot.indicesByFeature().forEach((feature, system) -> system.stream()
-                .filter(index -> plainNames.contains(index) && !Features.of(spec).contains(feature))
-                .forEach(index -> skipped.put(index, "it is a system index: add " + feature + " to spec.featureStates")));
+                .filter(index ->
+                        plainNames.contains(index) && !Features.of(spec).contains(feature))
+                .forEach(index ->
+                        skipped.put(index, "it is a system index: add " + feature + " to spec.featureStates")));
         isEmpty = streams.isEmpty() && alone.isEmpty();
         if (counts.isPresent() && spec.compareWith() == null) {
             Stream.concat(alone.stream(), ofStreams.stream())

@@ -114,21 +114,21 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                 throw new FailedException(
                         SnapshotReason.RestoreFailed,
                         "the indices were deleted immediately after the start of the restore");
-            case RestoreStart.NameTaken(var index) ->
-                throw createdByOthers("index " + index);
+            case RestoreStart.NameTaken(var index) -> throw createdByOthers("index " + index);
             case RestoreStart.UnknownOrigin(var index) ->
                 throw failure(new Obstacle(
-                        SnapshotReason.IndexOriginUnknown,
-                        "index " + index + " was restored from a snapshot, but Elasticsearch no longer says from which"
-                                + " one, so the operator does not know whether this Restore created it, and does not"
-                                + " change it. Check its documents. Deleting it loses all writes since that restore")
+                                SnapshotReason.IndexOriginUnknown,
+                                "index " + index
+                                        + " was restored from a snapshot, but Elasticsearch no longer says from which"
+                                        + " one, so the operator does not know whether this Restore created it, and does not"
+                                        + " change it. Check its documents. Deleting it loses all writes since that restore")
                         .specAdvice(". To restore again, create a new Restore"));
         };
     }
 
     private FailedException createdByOthers(String what) {
-        return failure(
-                NameConflicts.inTheWay("another client has created " + what + " since the check: nothing was restored"));
+        return failure(NameConflicts.inTheWay(
+                "another client has created " + what + " since the check: nothing was restored"));
     }
 
     private FailedException failure(Obstacle why) {
@@ -208,7 +208,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         for (IndexDetails index : at.cluster().require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
-                requireAccepted(at.cluster().ask(api -> api.close(index.name())), "an index could not be closed: ",
+                requireAccepted(
+                        at.cluster().ask(api -> api.close(index.name())),
+                        "an index could not be closed: ",
                         ". This server needs a rollover first: POST /<data stream>/_rollover. Then create a new Restore");
             }
         }
@@ -244,10 +246,10 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         for (IndexDetails index : all) {
             if (possible.contains(index.name()) && !index.open()) {
                 throw failure(new Obstacle(
-                        SnapshotReason.IndexConflict,
-                        "index " + index.name()
-                                + " was closed or created since the check, and would be overwritten if it"
-                                + " belongs to a data stream in the snapshot: nothing was restored. Open it")
+                                SnapshotReason.IndexConflict,
+                                "index " + index.name()
+                                        + " was closed or created since the check, and would be overwritten if it"
+                                        + " belongs to a data stream in the snapshot: nothing was restored. Open it")
                         .specAdvice(", and create a new Restore"));
             }
         }

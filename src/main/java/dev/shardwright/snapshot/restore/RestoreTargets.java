@@ -93,9 +93,9 @@ record RestoreTargets(
             advice = ". To restore system indices, name their features in spec.featureStates";
         }
         obstacles.add(new Obstacle(
-                SnapshotReason.NothingToRestore,
-                "spec.indices matches no index and no data stream in the snapshot"
-                        + (coverage.skipped().isEmpty() ? "" : ", except " + coverage.describeSkipped()))
+                        SnapshotReason.NothingToRestore,
+                        "spec.indices matches no index and no data stream in the snapshot"
+                                + (coverage.skipped().isEmpty() ? "" : ", except " + coverage.describeSkipped()))
                 .specAdvice(advice));
     }
 

@@ -54,7 +54,11 @@ record RestoreVerifier(
                             : run.retry(() -> cluster.ask(index::run)));
         }
         Counts remembered = record.coverage().carried().isEmpty()
-                ? withLaterWrites(references.counts(run.resource(), record.place().snapshot()).orElse(NOTHING), found)
+                ? withLaterWrites(
+                        references
+                                .counts(run.resource(), record.place().snapshot())
+                                .orElse(NOTHING),
+                        found)
                 : CarriedCounts.expected(
                         record.coverage().carried(),
                         index -> found.get(record.targets().get(index)));

@@ -205,7 +205,8 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             record.coverage().system().stream()
                     .filter(progress.copying()::contains)
                     .forEach(suspects::remove);
-            evidence(record).unreadable(error.get().origin(), suspects, error.get().text());
+            evidence(record)
+                    .unreadable(error.get().origin(), suspects, error.get().text());
             recordedErrors.add(error.get().origin());
         }
         nodeMissingSince =

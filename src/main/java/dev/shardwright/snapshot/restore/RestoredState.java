@@ -54,10 +54,10 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
             return false;
         }
         Obstacle unknown = new Obstacle(
-                SnapshotReason.IndexOriginUnknown,
-                "system index " + replaced.getFirst()
-                        + " is new since the check, but Elasticsearch does not say whether"
-                        + " it comes from this snapshot. The restore is not repeated: check the feature")
+                        SnapshotReason.IndexOriginUnknown,
+                        "system index " + replaced.getFirst()
+                                + " is new since the check, but Elasticsearch does not say whether"
+                                + " it comes from this snapshot. The restore is not repeated: check the feature")
                 .specAdvice(", and create a new Restore if it has not been restored");
         throw new FailedException(unknown.reason(), RestorePolicy.of(restore).describe(unknown));
     }

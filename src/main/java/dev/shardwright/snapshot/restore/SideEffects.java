@@ -60,7 +60,8 @@ record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, 
 
     private Optional<String> outsideStreams(StreamMembers members) {
         TreeMap<String, String> streams = new TreeMap<>();
-        Set<String> inside = facts.streams().stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
+        Set<String> inside =
+                facts.streams().stream().flatMap(s -> s.all().stream()).collect(Collectors.toSet());
         for (String index : chosen.names()) {
             if (chosen.targets().containsKey(index) && !inside.contains(index)) {
                 members.streamsOf(index).stream()
@@ -107,15 +108,18 @@ record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, 
         for (DataStreamInfo stream : facts.streams()) {
             for (int next = 1; next < stream.indices().size(); next++) {
                 String index = stream.indices().get(next - 1);
-                if (stream.managed() && chosen.targets().containsKey(index) && !stored.contains(stream.indices().get(next))) {
+                if (stream.managed()
+                        && chosen.targets().containsKey(index)
+                        && !stored.contains(stream.indices().get(next))) {
                     early.add(index);
                 }
             }
         }
         return early.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The data_retention of " + ShortList.of(early, LISTED) + " counts from its creation after"
-                        + " the restore, so it ends early: set index.lifecycle.origination_date to the time of its rollover");
+                : Optional.of(
+                        "The data_retention of " + ShortList.of(early, LISTED) + " counts from its creation after"
+                                + " the restore, so it ends early: set index.lifecycle.origination_date to the time of its rollover");
     }
 
     private boolean keepsPolicies() {

@@ -16,18 +16,24 @@ final class DrillRetryRule {
     /** When the next added drill is due; empty if there is none before the next regular one. */
     static Optional<Instant> next(ScheduleView view, RecordedTimes times, Cron cron, Instant now) {
         Optional<Instant> failed = view.repository().flatMap(FailedReadRule::time);
-        if (failed.isEmpty() || view.newestGood().isEmpty() || view.drills().stream().anyMatch(DrillRun::isInProgress)) {
+        if (failed.isEmpty()
+                || view.newestGood().isEmpty()
+                || view.drills().stream().anyMatch(DrillRun::isInProgress)) {
             return Optional.empty();
         }
         Instant regular = cron.last(now).orElse(Instant.MIN);
-        int added = (int) view.drills().stream().filter(drill -> drill.due().isAfter(regular)).count();
+        int added = (int) view.drills().stream()
+                .filter(drill -> drill.due().isAfter(regular))
+                .count();
         Optional<DrillRun> last = view.drills().stream().findFirst();
-        boolean readsOtherIndices = last.filter(drill -> drill.due().isAfter(failed.get()) && DrillRun.isVerified(drill.restore()))
+        boolean readsOtherIndices = last.filter(
+                        drill -> drill.due().isAfter(failed.get()) && DrillRun.isVerified(drill.restore()))
                 .isPresent();
         if (added >= PAUSES.size() || readsOtherIndices) {
             return Optional.empty();
         }
-        Instant end = last.flatMap(DrillRun::endedAt).filter(failed.get()::isBefore).orElse(failed.get());
+        Instant end =
+                last.flatMap(DrillRun::endedAt).filter(failed.get()::isBefore).orElse(failed.get());
         return Optional.of(end.plus(PAUSES.get(added)))
                 .filter(at -> at.isAfter(regular) && at.isAfter(times.last().orElse(Instant.MIN)));
     }

@@ -42,7 +42,8 @@ record DrillRule(RecordedTimes times, Optional<Change> change) {
         boolean isOpen = cluster.isOpen()
                 || cleanup.isPresent()
                 || view.drills().stream().anyMatch(DrillRun::isInProgress);
-        Optional<Instant> retry = isOpen ? Optional.empty() : cron.flatMap(c -> DrillRetryRule.next(view, times, c, now));
+        Optional<Instant> retry =
+                isOpen ? Optional.empty() : cron.flatMap(c -> DrillRetryRule.next(view, times, c, now));
         DrillRule next = cron.flatMap(c -> times.due(c, now))
                 .map(RecordedTimes.Due::at)
                 .or(() -> retry.filter(at -> !at.isAfter(now)))

@@ -138,7 +138,8 @@ final class RetentionRule {
      */
     private static boolean isKept(ScheduleView view, Run run) {
         return (run.isStored() && !run.repository().equals(view.repositoryName()))
-                || (run.outcome() != Run.Result.FAILED && (view.doubt().isPresent() || view.failedRead().isPresent()))
+                || (run.outcome() != Run.Result.FAILED
+                        && (view.doubt().isPresent() || view.failedRead().isPresent()))
                 || view.isNotRestored(run)
                 || view.isNeededForRecovery(run)
                 || view.inUse().contains(run.name())

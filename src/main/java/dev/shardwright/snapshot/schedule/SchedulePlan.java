@@ -74,7 +74,8 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                 .map(RetryRule::at)
                 .filter(now::isBefore);
         retry.ifPresent(at -> notes.add("the failed run is repeated at " + at));
-        Optional<Instant> drillRetry = drillCron.flatMap(c -> DrillRetryRule.next(view, drill.times(), c, now))
+        Optional<Instant> drillRetry = drillCron
+                .flatMap(c -> DrillRetryRule.next(view, drill.times(), c, now))
                 .filter(now::isBefore);
         drillRetry.ifPresent(at -> notes.add("a drill repeats the failed read at " + at));
         if (deletion.isPresent() && !mayDelete) {

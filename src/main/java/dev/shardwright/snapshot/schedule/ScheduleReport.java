@@ -81,8 +81,8 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
 
     /** A skipped drill never hides a failure that no later drill has answered. */
     private Optional<ScheduledRun> failedDrill(Optional<ScheduledRun> known, Optional<ScheduledRun> proof) {
-        boolean wasSkipped =
-                due(known).equals(due(RecordedTimes.ofDrills(view.schedule().getStatus()).skipped()));
+        boolean wasSkipped = due(known)
+                .equals(due(RecordedTimes.ofDrills(view.schedule().getStatus()).skipped()));
         Optional<ScheduledRun> failed = newer(
                 ended(drill -> !DrillRun.isVerified(drill.restore()) && !drill.lackedRoom()),
                 wasSkipped ? Optional.empty() : known);
@@ -127,7 +127,9 @@ record ScheduleReport(ScheduleView view, ParsedSchedule spec, RecordedTimes runs
         String message = Stream.of(
                         Stream.of(state.message()),
                         notes.stream(),
-                        failures.stream().filter(failure -> !failure.isRefused()).map(Failure::message))
+                        failures.stream()
+                                .filter(failure -> !failure.isRefused())
+                                .map(Failure::message))
                 .flatMap(texts -> texts)
                 .reduce((text, more) -> text + "; " + more)
                 .orElseThrow();

@@ -127,7 +127,9 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                 "state",
                 new ClusterState(
                         members(),
-                        Stream.concat(shardsOn.stream().map(node -> shard(node, Optional.empty())), otherShards.stream())
+                        Stream.concat(
+                                        shardsOn.stream().map(node -> shard(node, Optional.empty())),
+                                        otherShards.stream())
                                 .toList(),
                         stateVersion));
     }

@@ -119,7 +119,8 @@ class TrialVerdictTest {
     }
 
     private static TrialRecord.Failure failure(String name, String container, int exitCode, String log) {
-        Pod pod = Serialization.unmarshal("""
+        Pod pod = Serialization.unmarshal(
+                """
                 metadata: {name: %s, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
                 spec: {nodeName: host, containers: []}
                 status: {initContainerStatuses: [{name: %s, state: {terminated: {exitCode: %d, message: "%s"}}}]}

@@ -105,7 +105,8 @@ class ReadinessProbeTest {
         probe.write("mnt/shardwright/revision/scheme", "https");
         probe.command(
                 "curl",
-                "case \"$*\" in *master_node) exit 28;; esac; echo '{\"cluster_uuid\":\"" + uuid + "\"}'; exit " + ofCurl);
+                "case \"$*\" in *master_node) exit 28;; esac; echo '{\"cluster_uuid\":\"" + uuid + "\"}'; exit "
+                        + ofCurl);
 
         assertThat(probe.run()).isEqualTo(ofProbe);
     }

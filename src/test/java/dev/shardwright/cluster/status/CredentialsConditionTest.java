@@ -57,8 +57,6 @@ class CredentialsConditionTest {
         assertThat(lost)
                 .map(condition -> condition.getType() + "=" + condition.getStatus())
                 .containsExactly("CredentialsValid=False", "CredentialsSound=False");
-        assertThat(Reports.events(List.of(), lost))
-                .map(Condition::getType)
-                .containsExactly("CredentialsValid");
+        assertThat(Reports.events(List.of(), lost)).map(Condition::getType).containsExactly("CredentialsValid");
     }
 }

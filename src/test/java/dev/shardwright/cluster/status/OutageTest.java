@@ -1,21 +1,21 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.elasticsearch.cluster.ClusterHealth;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.shardwright.elasticsearch.answer.FailureKind;
-import dev.shardwright.api.FindingStatus;
-import java.util.List;
-import dev.shardwright.elasticsearch.cluster.NodeHealth;
-import java.util.Optional;
-import dev.shardwright.cluster.observation.OwnAnswer;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.FindingStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.SickScene;
+import dev.shardwright.cluster.observation.OwnAnswer;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** "No action needed" must be earned, whatever the cause of an outage is. */
 class OutageTest extends ReconciledOverTime {
@@ -29,7 +29,8 @@ class OutageTest extends ReconciledOverTime {
     }
 
     private static Scene red(String shards) {
-        return Scene.running("all 2 master,data").answers(a -> a.health(ClusterHealth.Status.RED).shards(shards));
+        return Scene.running("all 2 master,data")
+                .answers(a -> a.health(ClusterHealth.Status.RED).shards(shards));
     }
 
     private static Pods onSilentHost(Pods pod) {
@@ -47,7 +48,9 @@ class OutageTest extends ReconciledOverTime {
     void clusterThatDoesNotServeIsStalledAfterAMinute(FailureKind failure) {
         assertThat(run(1, SickScene.alone(failure))).startsWith("False Disrupted");
         assertThat(last.deadlines()).contains(Fixtures.NOW.plusSeconds(90));
-        assertThat(run(1, SickScene.alone(failure))).startsWith("True NoProgress").contains("nothing is under way");
+        assertThat(run(1, SickScene.alone(failure)))
+                .startsWith("True NoProgress")
+                .contains("nothing is under way");
     }
 
     @Test
@@ -59,14 +62,17 @@ class OutageTest extends ReconciledOverTime {
 
     @Test
     void memberWithoutAPod() {
-        assertThat(afterAMinute(Scene.running("all 3 master,data").away("es-all-0"))).startsWith("True NoProgress: es-all-0 has no pod");
+        assertThat(afterAMinute(Scene.running("all 3 master,data").away("es-all-0")))
+                .startsWith("True NoProgress: es-all-0 has no pod");
     }
 
     @Test
     void lostHostStaysStalledWhenItsPodIsEvicted() {
         assertThat(afterAMinute(SickScene.dropped().pod("es-all-0", OutageTest::onSilentHost)))
                 .startsWith("True NoProgress: es-all-0: its host");
-        assertThat(run(1, SickScene.dropped().pod("es-all-0", pod -> onSilentHost(pod).leaving()))).startsWith("True");
+        assertThat(run(1, SickScene.dropped().pod("es-all-0", pod -> onSilentHost(pod)
+                        .leaving())))
+                .startsWith("True");
     }
 
     @Test
@@ -92,9 +98,11 @@ class OutageTest extends ReconciledOverTime {
 
     @Test
     void answerOfTheNodeComesFirst() {
-        OwnAnswer answer = new OwnAnswer(new NodeHealth(NodeHealth.State.NO_MASTER, "join refused"), Fixtures.NOW, Fixtures.NOW);
+        OwnAnswer answer =
+                new OwnAnswer(new NodeHealth(NodeHealth.State.NO_MASTER, "join refused"), Fixtures.NOW, Fixtures.NOW);
 
-        assertThat(afterAMinute(SickScene.answering(SickScene.alone(FailureKind.NO_MASTER).pod("es-all-0", Pods::running), answer)))
+        assertThat(afterAMinute(SickScene.answering(
+                        SickScene.alone(FailureKind.NO_MASTER).pod("es-all-0", Pods::running), answer)))
                 .startsWith("True NoProgress: es-all-0 has no master (join refused)")
                 .doesNotContain("9300");
     }
@@ -102,7 +110,10 @@ class OutageTest extends ReconciledOverTime {
     @Test
     void noEditEndsTheAlarm() {
         run(2, withoutMaster());
-        for (Scene edited : List.of(withoutMaster().changed(), withoutMaster().wants("all 5 master,data"), withoutMaster().wantsWith("paused: true"))) {
+        for (Scene edited : List.of(
+                withoutMaster().changed(),
+                withoutMaster().wants("all 5 master,data"),
+                withoutMaster().wantsWith("paused: true"))) {
             generation++;
             reconcile(edited);
 
@@ -131,12 +142,15 @@ class OutageTest extends ReconciledOverTime {
 
     @Test
     void noFindingHidesAnother() {
-        StatusAdditions advice = StatusAdditions.NONE.withAdvice(Optional.of("one")).withAdvice(Optional.of("two"));
+        StatusAdditions advice =
+                StatusAdditions.NONE.withAdvice(Optional.of("one")).withAdvice(Optional.of("two"));
         run(1, Scene.running("all 1 master,data"));
         assertThat(Reports.text(last.with(advice), "Stalled")).isEqualTo("False ActionRecommended: one. Also: two");
 
         run(2, SickScene.alone(FailureKind.NO_MASTER).wantsWith("config: {node.name: x}"));
-        assertThat(Reports.text(last, "Stalled")).startsWith("True InvalidSpec").endsWith("More in status.findings: NoProgress");
+        assertThat(Reports.text(last, "Stalled"))
+                .startsWith("True InvalidSpec")
+                .endsWith("More in status.findings: NoProgress");
         assertThat(StatusReport.of(last.with(advice)).findings())
                 .extracting(FindingStatus::reason)
                 .containsExactly("InvalidSpec", "NoProgress", "ActionRecommended", "ActionRecommended");

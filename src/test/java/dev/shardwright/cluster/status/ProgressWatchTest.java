@@ -5,21 +5,14 @@ import static dev.shardwright.cluster.status.Reports.text;
 import static dev.shardwright.cluster.status.Reports.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that comes no closer to its spec is Stalled within 15 minutes, and says why. */

@@ -1,16 +1,16 @@
 package dev.shardwright.cluster.status;
 
-import java.time.Duration;
-import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.Observation;
-import java.util.Optional;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.status.Reports.text;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Fixtures;
-import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.Observation;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Reconciles scenes one after another, each with the status of the last. */
 abstract class ReconciledOverTime {
@@ -47,5 +47,4 @@ abstract class ReconciledOverTime {
         watch = new ProgressWatch();
         reconcile(scene.facts(ElasticsearchFacts.NONE));
     }
-
 }

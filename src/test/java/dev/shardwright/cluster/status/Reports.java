@@ -1,10 +1,9 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.api.ElasticClusterStatus;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import static dev.shardwright.cluster.Fixtures.NOW;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
@@ -14,6 +13,7 @@ import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -67,14 +67,16 @@ class ShardFindingsTest {
 
     @Test
     void nodeThatHasNeverJoinedHidesNoLoss() {
-        assertThat(ShardFindings.of(Reports.of(lost().wants("master 3 master", "data 3 data")))).hasSize(1);
+        assertThat(ShardFindings.of(Reports.of(lost().wants("master 3 master", "data 3 data"))))
+                .hasSize(1);
     }
 
     @Test
     void podWithTheLastCopyStaysIfItsClaimIsBeingDeleted() {
         Scene scene = red(NO_COPY, Map.of(), Optional.of(new StoredCopy("es-data-0", true, false)), 40);
         assertThat(stalled(scene)).contains("then delete the pod");
-        assertThat(ShardFindings.of(Reports.of(scene.world(w -> w.deleteClaim("es-data-0")))).map(Finding::message))
+        assertThat(ShardFindings.of(Reports.of(scene.world(w -> w.deleteClaim("es-data-0"))))
+                        .map(Finding::message))
                 .singleElement()
                 .asString()
                 .contains("Do not delete the pod");
@@ -83,7 +85,8 @@ class ShardFindingsTest {
     @Test
     void newVolumesAreNamed() {
         Scene scene = lost().with("restoreFrom: {repositoryRef: {name: backups}}")
-                .world(w -> w.changeClaim("es-data-0", claim -> claim.getMetadata().setCreationTimestamp(ago(30))));
+                .world(w ->
+                        w.changeClaim("es-data-0", claim -> claim.getMetadata().setCreationTimestamp(ago(30))));
         assertThat(ShardFindings.of(Reports.of(scene)).map(Finding::message))
                 .singleElement()
                 .asString()
@@ -98,11 +101,15 @@ class ShardFindingsTest {
                 .containsOnlyOnce("logs[0]")
                 .contains("no pod can be evicted", "es-data, es-master");
         assertThat(stalled(yellow("throttled", decider))).startsWith("False NoActionNeeded");
-        assertThat(BlockedEvictions.of(Reports.of(yellow("no", decider).away("es-data-1")))).isEmpty();
+        assertThat(BlockedEvictions.of(Reports.of(yellow("no", decider).away("es-data-1"))))
+                .isEmpty();
     }
 
     private static Scene yellow(String decision, String decider) {
-        return scene(Status.YELLOW, new AllocationExplanation("logs[0]", decision, "", Map.of(decider, "refused")), "logs/0: es-data-0 -");
+        return scene(
+                Status.YELLOW,
+                new AllocationExplanation("logs[0]", decision, "", Map.of(decider, "refused")),
+                "logs/0: es-data-0 -");
     }
 
     private static Scene lost() {
@@ -110,11 +117,13 @@ class ShardFindingsTest {
     }
 
     private static Scene red(String decision, Map<String, String> refusals, Optional<StoredCopy> copy, int seconds) {
-        var why = new AllocationExplanation("logs[0]", decision, "", refusals, "error", copy, Optional.of(NOW.minusSeconds(seconds)));
+        var why = new AllocationExplanation(
+                "logs[0]", decision, "", refusals, "error", copy, Optional.of(NOW.minusSeconds(seconds)));
         return scene(Status.RED, why, "logs/0: -", "other/0: ~es-data-1");
     }
 
     private static Scene scene(Status health, AllocationExplanation why, String... shards) {
-        return Scene.running("master 3 master", "data 2 data").answers(a -> a.shards(shards).health(health).explains(why));
+        return Scene.running("master 3 master", "data 2 data")
+                .answers(a -> a.shards(shards).health(health).explains(why));
     }
 }

@@ -78,7 +78,15 @@ class SickNodesTest {
     void nodeThatAnswersItsProbeDoesNotHang() {
         ReconcileResult report =
                 Reports.of(answering(alone(FailureKind.TIMED_OUT).pod(NODE, Pods::ready), State.SILENT, 600));
-        report.seen().pod(NODE).orElseThrow().setSpec(report.seen().statefulSet("all").orElseThrow().getSpec().getTemplate().getSpec());
+        report.seen()
+                .pod(NODE)
+                .orElseThrow()
+                .setSpec(report.seen()
+                        .statefulSet("all")
+                        .orElseThrow()
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec());
 
         assertThat(SickNodes.of(report)).isEmpty();
     }
@@ -119,7 +127,8 @@ class SickNodesTest {
                 .pod(NODE, Pods::running)
                 .facts(alone(FailureKind.NO_MASTER).observe().elasticsearch());
 
-        assertThat(SickNodes.of(afterTheLimit(answering(scene, State.NO_MASTER, 90).changed())))
+        assertThat(SickNodes.of(
+                        afterTheLimit(answering(scene, State.NO_MASTER, 90).changed())))
                 .isEmpty();
     }
 

@@ -88,7 +88,9 @@ class StatusGateTest {
                 null,
                 null,
                 null,
-                null, null, null);
+                null,
+                null,
+                null);
     }
 
     @Test
@@ -112,33 +114,24 @@ class StatusGateTest {
         assertThat(Reports.events(List.of(), List.of(unready)))
                 .as("a new cluster that is not ready causes no event")
                 .isEmpty();
-        assertThat(Reports.events(List.of(unready), List.of(ready)))
-                .containsExactly(ready);
-        assertThat(Reports.events(List.of(ready), List.of(ready)))
-                .isEmpty();
-        assertThat(Reports.events(List.of(ready), List.of(unready)))
-                .containsExactly(unready);
-        assertThat(Reports.events(
-                        List.of(unready), List.of(condition("Ready", "False", "NodesMissing"))))
+        assertThat(Reports.events(List.of(unready), List.of(ready))).containsExactly(ready);
+        assertThat(Reports.events(List.of(ready), List.of(ready))).isEmpty();
+        assertThat(Reports.events(List.of(ready), List.of(unready))).containsExactly(unready);
+        assertThat(Reports.events(List.of(unready), List.of(condition("Ready", "False", "NodesMissing"))))
                 .isEmpty();
         Condition red = condition("Ready", "False", "HealthRed");
-        assertThat(Reports.events(List.of(unready), List.of(red)))
-                .containsExactly(red);
+        assertThat(Reports.events(List.of(unready), List.of(red))).containsExactly(red);
 
         Condition fine = condition("Stalled", "False", "NoActionNeeded");
         Condition stalled = condition("Stalled", "True", "InvalidSpec");
         assertThat(Reports.events(List.of(), List.of(fine))).isEmpty();
-        assertThat(Reports.events(List.of(fine), List.of(stalled)))
-                .containsExactly(stalled);
-        assertThat(Reports.events(List.of(stalled), List.of(fine)))
-                .containsExactly(fine);
+        assertThat(Reports.events(List.of(fine), List.of(stalled))).containsExactly(stalled);
+        assertThat(Reports.events(List.of(stalled), List.of(fine))).containsExactly(fine);
 
         Condition formed = condition("Bootstrapped", "True", "Formed");
-        assertThat(Reports.events(
-                        List.of(condition("Bootstrapped", "False", "Forming")), List.of(formed)))
+        assertThat(Reports.events(List.of(condition("Bootstrapped", "False", "Forming")), List.of(formed)))
                 .containsExactly(formed);
-        assertThat(Reports.events(
-                        List.of(), List.of(condition("Reconciling", "True", "ChangesPending"))))
+        assertThat(Reports.events(List.of(), List.of(condition("Reconciling", "True", "ChangesPending"))))
                 .isEmpty();
     }
 
@@ -167,7 +160,9 @@ class StatusGateTest {
                 null,
                 null,
                 null,
-                null, null, null);
+                null,
+                null,
+                null);
     }
 
     private static Condition condition(String type, String status, String reason) {

@@ -33,7 +33,8 @@ class OriginRuleTest {
                 \tCaused by: java.net.ConnectException: Connection refused
                 Caused by: %2$s
                 \t... 9 more
-                """).formatted(index, cause);
+                """)
+                .formatted(index, cause);
     }
 
     /** The form of version 7. */
@@ -50,12 +51,15 @@ class OriginRuleTest {
     @MethodSource("recorded")
     void errorOfARealNode(String line) throws IOException {
         JsonNode error = new JsonMapper().readTree(line);
-        assertThat(originOf(error)).as(error.get("case").asText()).hasToString(error.get("origin").asText());
+        assertThat(originOf(error))
+                .as(error.get("case").asText())
+                .hasToString(error.get("origin").asText());
     }
 
     private static ErrorOrigin originOf(JsonNode error) {
         if (error.has("refusal")) {
-            RawError answer = RawError.of(error.at("/refusal/status").asInt(), error.get("refusal").toString());
+            RawError answer = RawError.of(
+                    error.at("/refusal/status").asInt(), error.get("refusal").toString());
             return OriginRule.ofRefusal(ErrorResponse.of(answer).orElseThrow());
         }
         return error.has("restore")
@@ -117,7 +121,8 @@ class OriginRuleTest {
                         OriginRule.ofRestore(trace(index, "java.io.IOException: " + index)),
                         OriginRule.ofRestore(nested(index, "IOException[" + index + "]")),
                         OriginRule.ofSnapshot("IndexNotFoundException[no such index [" + index + "]]"),
-                        OriginRule.ofRefusal(new ErrorResponse(500, "snapshot_restore_exception", index, List.of(), List.of()))))
+                        OriginRule.ofRefusal(
+                                new ErrorResponse(500, "snapshot_restore_exception", index, List.of(), List.of()))))
                 .containsOnly(ErrorOrigin.UNKNOWN);
     }
 
@@ -129,7 +134,8 @@ class OriginRuleTest {
         "s3_exception, Status Code: 503,"
     })
     void unwrappedErrorAboutAFileIsARefusal(String type, String reason, ErrorOrigin origin) {
-        RawError answer = RawError.of(500, "{\"error\": {\"type\": \"%s\", \"reason\": \"%s\"}}".formatted(type, reason));
+        RawError answer =
+                RawError.of(500, "{\"error\": {\"type\": \"%s\", \"reason\": \"%s\"}}".formatted(type, reason));
         assertThat(ErrorResponse.of(answer).map(OriginRule::ofRefusal)).isEqualTo(Optional.ofNullable(origin));
     }
 
@@ -141,7 +147,8 @@ class OriginRuleTest {
 
     @Test
     void detailsNameTheNodeAndACauseFromAnotherNode() {
-        String details = trace("a", "org.elasticsearch.common.io.stream.NotSerializableExceptionWrapper: s3_exception: Slow");
+        String details =
+                trace("a", "org.elasticsearch.common.io.stream.NotSerializableExceptionWrapper: s3_exception: Slow");
         assertThat(new Unassigned("ALLOCATION_FAILED", details, 5, "deciders_no").details())
                 .contains("s3_exception: Slow", "on node [es-0]");
     }

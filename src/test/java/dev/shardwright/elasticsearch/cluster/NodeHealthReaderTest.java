@@ -76,7 +76,12 @@ class NodeHealthReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BUSY, ANSWERS", "UNAUTHORIZED, ANSWERS", "TLS, ANSWERS", "UNREACHABLE, CLOSED", "TIMED_OUT, UNREACHABLE"
+    @CsvSource({
+        "BUSY, ANSWERS",
+        "UNAUTHORIZED, ANSWERS",
+        "TLS, ANSWERS",
+        "UNREACHABLE, CLOSED",
+        "TIMED_OUT, UNREACHABLE"
     })
     void noErrorIsSilenceWithoutAnAcceptedConnection(FailureKind failure, State state) {
         replies.put(NodeHealthReader.ROOT, Reply.failure(failure, "it is so"));

@@ -50,7 +50,8 @@ class KibanaConditionsTest {
         Rollout rollout = Rollout.of(pods, minute(minute));
         KibanaConditions conditions = new KibanaConditions(
                 kibana, rollout, rollout.isComplete("", 2), noAnswer, refusal, findings, "", minute(minute));
-        kibana.setStatus(new KibanaStatus(1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.progress(), conditions.all()));
+        kibana.setStatus(new KibanaStatus(
+                1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.progress(), conditions.all()));
         return stalled().getStatus() + " " + stalled().getReason();
     }
 

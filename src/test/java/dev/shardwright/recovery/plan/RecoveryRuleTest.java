@@ -100,10 +100,12 @@ class RecoveryRuleTest {
         SnapshotRepository repository = repository(false, "ClusterRestoring", FOUND);
         end(next(repository), "False", "RestoreFailed");
         Restore failed = restores.getFirst();
-        failed.setStatus(failed.getStatus().toBuilder().startedAt("2026-01-01T05:00:00Z").build());
+        failed.setStatus(
+                failed.getStatus().toBuilder().startedAt("2026-01-01T05:00:00Z").build());
         Doubt error = Serialization.unmarshal("foundAt: '2026-01-01T" + doubtSince + ":00Z'", Doubt.class);
 
-        repository.setStatus(repository.getStatus().toBuilder().failedRead(error).build());
+        repository.setStatus(
+                repository.getStatus().toBuilder().failedRead(error).build());
         assertThat(next(repository).create()).isPresent();
         repository.setStatus(repository.getStatus().toBuilder().doubt(error).build());
         assertThat(next(repository).create().isPresent()).isEqualTo(isRepeated);

@@ -89,7 +89,8 @@ final class BackupGuarantees {
     private void afterStatus(HasMetadata resource) {
         if (resource instanceof Restore restore) {
             Matcher failed = Pattern.compile("could not restore shard 0 of (\\S+):")
-                    .matcher(StoredMessages.readable(restore.getStatus().conditions().getFirst().getMessage()));
+                    .matcher(StoredMessages.readable(
+                            restore.getStatus().conditions().getFirst().getMessage()));
             if (failed.find() && reported.add(restore.getMetadata().getUid())) {
                 unread.add(cluster.indices
                         .get(failed.group(1))

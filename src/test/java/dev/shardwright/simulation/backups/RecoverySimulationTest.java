@@ -49,8 +49,8 @@ class RecoverySimulationTest {
     void noDecisionReadsAStoredMessage() {
         for (Plot plot : Stories.ALL ? List.of(Plot.values()) : List.of(Plot.UserRepeatsAFailedAttempt)) {
             // The first story also takes the snapshot that all of them share, so both are created beforehand.
-            Iterator<RecoveryStory> stories =
-                    List.of(new RecoveryStory(plot, 0), new RecoveryStory(plot, 0)).iterator();
+            Iterator<RecoveryStory> stories = List.of(new RecoveryStory(plot, 0), new RecoveryStory(plot, 0))
+                    .iterator();
             StoredMessages.assertNotRead(plot.name(), () -> stories.next().simulate());
         }
     }

@@ -53,7 +53,8 @@ final class NoSilentWait implements Guarantee {
         Condition stalled = world.resource()
                 .condition("Stalled", "True")
                 .orElseThrow(() -> broken("no progress for 15 minutes, and Stalled is not True: ", difference));
-        if (!REFUSALS.contains(stalled.getReason()) && !world.circumstances().isNamedIn(StoredMessages.readable(stalled.getMessage()))) {
+        if (!REFUSALS.contains(stalled.getReason())
+                && !world.circumstances().isNamedIn(StoredMessages.readable(stalled.getMessage()))) {
             throw broken("Stalled does not name the cause: ", stalled.getReason(), ": ", stalled.getMessage());
         }
     }

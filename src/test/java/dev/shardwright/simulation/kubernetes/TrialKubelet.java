@@ -82,7 +82,9 @@ public final class TrialKubelet {
         } else if (isBroken(settings, containers)) {
             report(pod, ended("java.lang.IllegalArgumentException: unknown setting [simulated.invalid]"));
         } else if (settings.contains(FAILS_ONLY_IN_TRIALS)) {
-            report(pod, ended("java.io.IOException: " + pod.getMetadata().getName() + " is unknown at " + clock.instant()));
+            report(
+                    pod,
+                    ended("java.io.IOException: " + pod.getMetadata().getName() + " is unknown at " + clock.instant()));
         } else {
             report(
                     pod,

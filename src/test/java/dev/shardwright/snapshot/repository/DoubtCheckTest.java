@@ -82,8 +82,11 @@ class DoubtCheckTest {
         assertThat(afterCheck()).isEqualTo(TrustRule.Level.Good);
         assertThat(world.resource.getStatus().failedRead()).isNotNull();
 
-        Doubt ofAnother = world.resource.getStatus().failedRead().toBuilder().uuid("another").build();
-        world.resource.setStatus(world.resource.getStatus().toBuilder().failedRead(ofAnother).build());
+        Doubt ofAnother = world.resource.getStatus().failedRead().toBuilder()
+                .uuid("another")
+                .build();
+        world.resource.setStatus(
+                world.resource.getStatus().toBuilder().failedRead(ofAnother).build());
         afterCheck();
         assertThat(world.resource.getStatus().failedRead()).isNull();
     }

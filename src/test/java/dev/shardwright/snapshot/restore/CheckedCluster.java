@@ -162,7 +162,8 @@ class CheckedCluster extends FakeElasticsearch {
             indices.get(name)
                     .source
                     .ifPresent(s -> matchesSnapshot.put(
-                            name, stored.get(s.index()).documents.size() == documents || isInUseAgain(indices.get(name))));
+                            name,
+                            stored.get(s.index()).documents.size() == documents || isInUseAgain(indices.get(name))));
         }
         return reply;
     }
@@ -171,7 +172,9 @@ class CheckedCluster extends FakeElasticsearch {
     public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
         Optional.ofNullable(indices.get(name))
                 .ifPresent(index -> index.source.ifPresent(s -> matchesSnapshot.merge(
-                        name, stored.get(s.index()).documents.equals(index.documents) || isInUseAgain(index), Boolean::logicalAnd)));
+                        name,
+                        stored.get(s.index()).documents.equals(index.documents) || isInUseAgain(index),
+                        Boolean::logicalAnd)));
         return super.documents(name, keys);
     }
 }

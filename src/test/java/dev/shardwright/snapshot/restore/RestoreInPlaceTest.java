@@ -33,7 +33,8 @@ class RestoreInPlaceTest {
                 return Reply.answer(capacity);
             }
         };
-        world = new RestoreWorld(cluster, "conflict: Overwrite", "indices: [" + indices + "]", String.join("\n  ", more));
+        world = new RestoreWorld(
+                cluster, "conflict: Overwrite", "indices: [" + indices + "]", String.join("\n  ", more));
         for (String name : List.of(OLD, WRITE, FAILURES, SHRUNK, "orders")) {
             FakeIndex index = world.store(name, 20).copy(name, name + "0");
             index.write("newer", "n");
@@ -171,7 +172,8 @@ class RestoreInPlaceTest {
     void theResultNamesAnIndexThatExpiresEarly() {
         overwrite(OLD + ", " + WRITE);
         world.cluster.streams.clear();
-        world.cluster.streams.add(new DataStreamInfo("events", List.of(OLD, WRITE, LATER), List.of(), false, false, true));
+        world.cluster.streams.add(
+                new DataStreamInfo("events", List.of(OLD, WRITE, LATER), List.of(), false, false, true));
 
         assertThat(world.endsWith("Verified")).contains("data_retention of " + WRITE + " counts from its creation");
     }

@@ -501,7 +501,8 @@ final class RestoreStory extends RestoreWorld {
                 cluster.violations.add("the Restore is wrongly reported as verified: " + cluster.matchesSnapshot);
             }
             if (reason.equals("PartlyVerified") == (others == 0)
-                    || !StoredMessages.readable(status.conditions().getFirst().getMessage()).contains(uncomparedIndex)) {
+                    || !StoredMessages.readable(status.conditions().getFirst().getMessage())
+                            .contains(uncomparedIndex)) {
                 cluster.violations.add("the index that was not compared is not reported: " + uncomparedIndex);
             }
         }

@@ -91,7 +91,7 @@ public enum BootstrapRule {
                 "the volume claims of this cluster hold data of " + uuids.size() + " different Elasticsearch"
                         + " clusters: " + byCluster(view)
                         + ". The operator changes nothing. Move the claims that do not belong to this"
-                            + " cluster. Deleting them loses what no snapshot of their cluster has",
+                        + " cluster. Deleting them loses what no snapshot of their cluster has",
                 view.recordedUuid()));
     }
 

@@ -256,7 +256,13 @@ public final class NodeInventory {
         return switch (intent) {
             case Restart ->
                 StuckPods.check(pod.orElseThrow(), names, hasFreshFacts ? names : Optional.empty(), now)
-                        || SickNodeRule.allowsRestart(pod.orElseThrow(), cluster.getSpec().version(), claim.filter(c -> VolumeResize.isDue(pod.orElseThrow(), c, now)).isPresent(), seen.elasticsearch(), now)
+                        || SickNodeRule.allowsRestart(
+                                pod.orElseThrow(),
+                                cluster.getSpec().version(),
+                                claim.filter(c -> VolumeResize.isDue(pod.orElseThrow(), c, now))
+                                        .isPresent(),
+                                seen.elasticsearch(),
+                                now)
                         || VersionBarrier.needsUpgradeToJoin(
                                 pod.orElseThrow(), cluster.getSpec().version(), seen, now);
             // The node was never a member, according to its volume claim, its pod and Elasticsearch.

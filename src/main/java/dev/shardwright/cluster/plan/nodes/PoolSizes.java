@@ -104,8 +104,9 @@ public final class PoolSizes {
         return s.cluster().getSpec().hibernate()
                 && s.bootstrap().isOver()
                 && SnapshotRules.hibernation(s).isEmpty()
-                && s.problems().stream().noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost
-                        || p.reason() == ConditionReason.NodeSuspended);
+                && s.problems().stream()
+                        .noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost
+                                || p.reason() == ConditionReason.NodeSuspended);
     }
 
     /** How many of the last nodes of a pool may be removed. */

@@ -49,7 +49,8 @@ public final class SuspensionRule {
     public static List<Pod> toResume(ElasticCluster cluster, Observation seen) {
         String requested = SuspendedPod.requested(cluster).orElse("");
         return seen.pods().stream()
-                .filter(pod -> SuspendedPod.is(pod) && !pod.getMetadata().getName().equals(requested))
+                .filter(pod ->
+                        SuspendedPod.is(pod) && !pod.getMetadata().getName().equals(requested))
                 .toList();
     }
 
@@ -89,7 +90,8 @@ public final class SuspensionRule {
             return Optional.of("the cluster has not formed");
         }
         return seen.claim(node).isEmpty()
-                ? Optional.of("its volume claim is missing or being deleted. Do not delete its pod: see docs/volumes.md#deleted-volume-claims")
+                ? Optional.of(
+                        "its volume claim is missing or being deleted. Do not delete its pod: see docs/volumes.md#deleted-volume-claims")
                 : Optional.empty();
     }
 
@@ -109,7 +111,8 @@ public final class SuspensionRule {
 
     private String describe(Pod pod) {
         boolean isReachable = NodeCondition.initContainers(pod, Set.of(SuspendedPod.NAME))
-                .anyMatch(status -> status.getState() != null && status.getState().getRunning() != null);
+                .anyMatch(
+                        status -> status.getState() != null && status.getState().getRunning() != null);
         if (!isReachable) {
             return NodeMessages.join(
                     node + " is being suspended, and its new pod is starting",
@@ -123,7 +126,8 @@ public final class SuspensionRule {
 
     private boolean isNeededForMajority(Pod pod) {
         long others = seen.pods().stream()
-                .filter(other -> isMaster(other) && !other.getMetadata().getName().equals(node))
+                .filter(other ->
+                        isMaster(other) && !other.getMetadata().getName().equals(node))
                 .filter(other -> NodeCondition.of(other).state() == State.Member)
                 .count();
         return isMaster(pod) && 2 * others <= masters();
@@ -131,7 +135,8 @@ public final class SuspensionRule {
 
     private int masters() {
         return seen.statefulSets().stream()
-                .filter(set -> set.getSpec().getTemplate().getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE))
+                .filter(set ->
+                        set.getSpec().getTemplate().getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE))
                 .mapToInt(set -> set.getSpec().getReplicas())
                 .sum();
     }
@@ -141,7 +146,9 @@ public final class SuspensionRule {
     }
 
     private static boolean runs(Pod pod) {
-        return NodeCondition.elasticsearch(pod).filter(state -> state.getRunning() != null).isPresent();
+        return NodeCondition.elasticsearch(pod)
+                .filter(state -> state.getRunning() != null)
+                .isPresent();
     }
 
     private String creationFailure(StatefulSet set) {

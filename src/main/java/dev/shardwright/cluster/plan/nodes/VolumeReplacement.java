@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param refusal why only a user can continue; empty if the replacement goes on by itself
  * @param isDrained whether the user can delete the claim now
  */
-public record VolumeReplacement(NodeView node, Phase phase, String message, Optional<ConditionReason> refusal, boolean isDrained) {
+public record VolumeReplacement(
+        NodeView node, Phase phase, String message, Optional<ConditionReason> refusal, boolean isDrained) {
     /** The steps of the replacement of a volume. */
     public enum Phase {
         /** Nothing: the host may still come back. */

@@ -113,8 +113,12 @@ public final class KubernetesActionPlanner {
         return nodes.stream()
                 .filter(n -> n.intent() == Intent.Restart && n.blockedBy().isEmpty())
                 .filter(n -> n.state() != NodeCondition.State.Leaving)
-                .flatMap(n ->
-                        n.view().pod().<KubernetesAction>map(p -> new KubernetesAction.ReplacePod(p, why(n), SickNodeRule.gracePeriod(p, s.seen().elasticsearch(), s.now()))).stream())
+                .flatMap(n -> n
+                        .view()
+                        .pod()
+                        .<KubernetesAction>map(p -> new KubernetesAction.ReplacePod(
+                                p, why(n), SickNodeRule.gracePeriod(p, s.seen().elasticsearch(), s.now())))
+                        .stream())
                 .toList();
     }
 
@@ -156,7 +160,9 @@ public final class KubernetesActionPlanner {
 
     private static String why(NodePlan node) {
         RestartReason reason = node.view().restart().orElseThrow();
-        return node.view().idle() && !NodeCondition.hasBeenReady(node.view().pod().orElseThrow()) && reason == RestartReason.SpecChanged
+        return node.view().idle()
+                        && !NodeCondition.hasBeenReady(node.view().pod().orElseThrow())
+                        && reason == RestartReason.SpecChanged
                 ? "it could not start with the earlier spec"
                 : reason.cause();
     }

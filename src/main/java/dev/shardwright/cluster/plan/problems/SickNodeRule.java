@@ -72,8 +72,9 @@ public final class SickNodeRule {
         if (answer.isEmpty() || facts.lists(pod) || NodeCondition.isOnSilentHost(pod)) {
             return Optional.empty();
         }
-        boolean masterLacksIt =
-                facts.fresh(now, FRESH).flatMap(ElasticsearchFacts.Known::masterNode).isPresent();
+        boolean masterLacksIt = facts.fresh(now, FRESH)
+                .flatMap(ElasticsearchFacts.Known::masterNode)
+                .isPresent();
         boolean probeFails = NodeCondition.of(pod).state() == NodeCondition.State.Joining;
         return switch (answer.get().state()) {
             case VOLUME_FAILS -> Optional.of(Fault.VOLUME_FAILS);

@@ -116,7 +116,9 @@ class PoolSizesTest {
                 null,
                 null,
                 null,
-                null, null, null));
+                null,
+                null,
+                null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);
         assertThat(PoolSizes.existing("master", cluster, nothing)).isEmpty();

@@ -132,7 +132,10 @@ class SuspensionRuleTest {
     private static List<String> stopped(Plan plan) {
         return plan.actions().stream()
                 .filter(KubernetesAction.ReplacePod.class::isInstance)
-                .map(action -> ((KubernetesAction.ReplacePod) action).pod().getMetadata().getName())
+                .map(action -> ((KubernetesAction.ReplacePod) action)
+                        .pod()
+                        .getMetadata()
+                        .getName())
                 .toList();
     }
 

@@ -73,7 +73,8 @@ class SickNodeRuleTest {
 
     @Test
     void silentNodeWithAReadyPodRestartsOnlyIfTheMasterLacksIt() {
-        Scene unknown = alone(FailureKind.TIMED_OUT).pod(NODE, pod -> pod.ready().probedByPort());
+        Scene unknown =
+                alone(FailureKind.TIMED_OUT).pod(NODE, pod -> pod.ready().probedByPort());
         Scene dropped = dropped().pod(NODE, pod -> pod.ready().probedByPort());
 
         assertWaits(answering(unknown, State.SILENT, 600));
@@ -84,7 +85,11 @@ class SickNodeRuleTest {
     void nodeThatTheMasterListsMayServe() {
         Scene listed = Scene.running("all 3 master,data").pod(NODE, SickScene::noLongerReady);
 
-        assertThat(answering(listed, State.SILENT, 600).changed().node(NODE).view().idle())
+        assertThat(answering(listed, State.SILENT, 600)
+                        .changed()
+                        .node(NODE)
+                        .view()
+                        .idle())
                 .isFalse();
     }
 
