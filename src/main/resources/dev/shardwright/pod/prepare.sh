@@ -24,7 +24,7 @@ if [ ${#found[@]} -eq 0 ]; then state=empty; else state=present; fi
 [ -w "$data" ] || fail "the volume at $data is not writable for user $(id -u) (groups $(id -G)): check its fsGroup support, or add an init container that runs chown on the volume data: see docs/troubleshooting.md"
 # A volume of another owner has the files of another user, and not all storage applies fsGroup to them.
 for path in "$data"/{node.lock,_state,indices} "$data"/nodes/*/{node.lock,_state,indices}; do
-  [ ! -e "$path" ] || [ -w "$path" ] || fail "$path belongs to user $(stat -c %u "$path") and is not writable for user $(id -u) (groups $(id -G)), because the storage does not apply fsGroup: set securityContext.runAsUser in the podTemplate to that user, or change the owner of the files"
+  [ ! -e "$path" ] || [ -w "$path" ] || fail "$path belongs to user $(stat -c %u "$path") and is not writable for user $(id -u) (groups $(id -G)), because the storage does not apply fsGroup: set securityContext.runAsUser in the podTemplate to that user, or change the owner or the mode of the files"
 done
 [ -z "${NEEDS_NODE_STATE:-}" ] || [ "$state" = present ] || fail "the volume at $data has no node state, and during a takeover a node starts only on a volume of the old owner: bind the claim to that volume. Its root must be the data directory"
 # A tag need not show the version, and a node of the next major version changes its data for good.

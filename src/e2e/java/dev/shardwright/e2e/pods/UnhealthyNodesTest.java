@@ -70,6 +70,21 @@ class UnhealthyNodesTest {
     }
 
     @Test
+    @DisplayName("a dedicated master and a data node: the volume of each turns read-only")
+    void dedicatedMaster(TestNamespaces namespaces, Figures figures) {
+        Cluster cluster = start(namespaces, ClusterManifest.load("small").withoutOwnIndices().putInPool("data", "replicas", "1"));
+
+        String node = cluster.name() + "-data-0";
+        awaitCause(cluster, node, "has left the cluster", makeReadOnly(cluster, node), figures, "read-only-data");
+        followAdvice(cluster, node);
+
+        node = master(cluster);
+        PodProcesses.of(cluster, node).makeVolumeReadOnly();
+        awaitCause(cluster, node, READ_ONLY, Instant.now(), figures, "read-only-master");
+        followAdvice(cluster, node);
+    }
+
+    @Test
     @DisplayName("a hang is also named while a tcpSocket probe keeps the pod ready")
     void earlierProbe(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = start(namespaces, SINGLE.putInPool("node", "podTemplate", EARLIER_PROBE));

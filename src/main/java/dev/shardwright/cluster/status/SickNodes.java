@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeProcess;
@@ -26,7 +29,7 @@ final class SickNodes {
                 .filter(node -> node.view().pod().flatMap(NodeProcess::of).isPresent())
                 .toList();
         List<Finding> faults =
-                running.stream().flatMap(node -> fault(node, report).stream()).toList();
+                running.stream().flatMap(node -> fault(node, report).or(() -> staysOutside(node, report)).stream()).toList();
         return faults.isEmpty()
                 ? running.stream().flatMap(node -> blockedRestart(node, report).stream())
                 : faults.stream();
@@ -45,6 +48,29 @@ final class SickNodes {
                         ConditionReason.NodeUnhealthy,
                         node.node(),
                         node.node() + " " + answer.get().text() + ". " + advice(fault, node, report) + PAGE));
+    }
+
+    /**
+     * A former member that does not join a cluster which has a master. A node with a failing volume does not try to, but only
+     * a master node with a health report says so. The others report a problem of discovery.
+     */
+    private static Optional<Finding> staysOutside(NodePlan node, ReconcileResult report) {
+        Pod pod = node.view().pod().orElseThrow();
+        Instant since = report.unattendedSince().get(node.node());
+        boolean namesItsVolume = node.view().isMasterEligible()
+                && ElasticVersion.parse(Observation.versionOf(pod.getMetadata())).filter(version -> version.atLeast(8, 7)).isPresent();
+        if (since == null || namesItsVolume || !NodeCondition.hasBeenReady(pod)) {
+            return Optional.empty();
+        }
+        return ownAnswer(node, report)
+                .filter(answer -> answer.state() == NodeHealth.State.NO_MASTER)
+                .map(answer -> new Finding(
+                        ConditionReason.NodeUnhealthy,
+                        node.node(),
+                        report.wasFound(StatusCheck.SickNode, node.node()) ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
+                        node.node() + " has left the cluster and does not join again. If its log has \"this node is unhealthy\","
+                                + " it cannot write to its volume. " + advice(Fault.VOLUME_FAILS, node, report)
+                                + ". Without that line, check the network between the pods, port 9300" + PAGE));
     }
 
     /** After a restart of the operator, a finding stays until the node was asked again. */

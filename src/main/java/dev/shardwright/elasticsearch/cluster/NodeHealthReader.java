@@ -54,7 +54,7 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
     private NodeHealth withoutMaster() {
         Reply<JsonNode> reply = get.apply(REPORT);
         if (reply instanceof Failure<JsonNode> failure) {
-            return new NodeHealth(State.NO_MASTER, failure.problem() == FailureKind.UNEXPECTED ? ONLY_IN_LOG : "");
+            return failure.problem() == FailureKind.UNEXPECTED ? unlessFull(new NodeHealth(State.NO_MASTER, ONLY_IN_LOG)) : new NodeHealth(State.NO_MASTER);
         }
         JsonNode report = reply.asOptional().orElseThrow().at("/indicators/master_is_stable");
         if (report.path("status").asText("green").equals("green")) {
@@ -69,14 +69,23 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
                 continue;
             }
             if (message.startsWith(UNHEALTHY)) {
-                long free = answer(DISK).at("/nodes/fs/available_in_bytes").asLong(-1);
                 return new NodeHealth(
-                        free >= 0 && free < FULL_BELOW_BYTES ? State.VOLUME_FULL : State.VOLUME_FAILS,
+                        isFull() ? State.VOLUME_FULL : State.VOLUME_FAILS,
                         firstClause(message.substring(UNHEALTHY.length())));
             }
             explanation += ": " + message;
         }
-        return new NodeHealth(State.NO_MASTER, firstClause(explanation));
+        return unlessFull(new NodeHealth(State.NO_MASTER, firstClause(explanation)));
+    }
+
+    /** A node that cannot be elected does not report its test write, and neither does a version without the report. */
+    private NodeHealth unlessFull(NodeHealth reported) {
+        return isFull() ? new NodeHealth(State.VOLUME_FULL) : reported;
+    }
+
+    private boolean isFull() {
+        long free = answer(DISK).at("/nodes/fs/available_in_bytes").asLong(-1);
+        return free >= 0 && free < FULL_BELOW_BYTES;
     }
 
     /** Later clauses have terms and times, which change with each answer. Of a node, only the name is kept. */

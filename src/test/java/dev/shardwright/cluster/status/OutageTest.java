@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
@@ -163,5 +164,20 @@ class OutageTest extends ReconciledOverTime {
         assertThat(status.orElseThrow().findings())
                 .extracting(found -> found.reason() + " " + found.subject())
                 .containsExactly("NodesFailing es-all-1", "NoProgress es-all-0");
+    }
+
+    @Test
+    void dataNodeThatStaysOutsideMayHaveAFailingVolume() {
+        assertThat(outside(30)).as("it may have just lost its master").startsWith("False Disrupted");
+        assertThat(outside(60)).startsWith("True NodeUnhealthy: es-all-0 has left the cluster")
+                .contains("cannot write to its volume", "delete pod es-all-0")
+                .doesNotContain("status.findings");
+    }
+
+    private String outside(int later) {
+        seconds += later;
+        Scene scene = SickScene.dropped().answers(a -> a.age(Duration.ofSeconds(-seconds)));
+        reconcile(SickScene.answering(scene, NodeHealth.State.NO_MASTER, 600));
+        return Reports.text(last, "Stalled");
     }
 }

@@ -27,7 +27,8 @@ class NodeHealthReaderTest {
     private final Map<String, Reply<JsonNode>> replies = new HashMap<>(Map.of(
             NodeHealthReader.ROOT, answer("name: a"),
             NodeHealthReader.MASTER, Reply.failure(FailureKind.NO_MASTER, "503"),
-            NodeHealthReader.SELF, answer("nodes: {own: {name: a}}")));
+            NodeHealthReader.DISK, answer("{}"),
+ NodeHealthReader.SELF, answer("nodes: {own: {name: a}}")));
 
     @ParameterizedTest
     @CsvSource({"5000000000, VOLUME_FAILS", "null, VOLUME_FAILS", "0, VOLUME_FULL", "20480, VOLUME_FULL"})
@@ -44,6 +45,16 @@ class NodeHealthReaderTest {
         replies.put(NodeHealthReader.DISK, answer("{}"));
 
         assertThat(read().state()).isEqualTo(State.VOLUME_FAILS);
+    }
+
+    @Test
+    void fullVolumeIsFoundWithoutTheWordOfTheNode() {
+        replies.put(NodeHealthReader.DISK, answer("nodes: {fs: {available_in_bytes: 0}}"));
+        replies.put(NodeHealthReader.REPORT, answer("indicators: {master_is_stable: {status: red, symptom: discovery}}"));
+        assertThat(read().state()).isEqualTo(State.VOLUME_FULL);
+
+        replies.put(NodeHealthReader.REPORT, Reply.failure(FailureKind.UNEXPECTED, "405"));
+        assertThat(read().state()).isEqualTo(State.VOLUME_FULL);
     }
 
     @Test
