@@ -72,7 +72,8 @@ class UnhealthyNodesTest {
     @Test
     @DisplayName("a dedicated master and a data node: the volume of each turns read-only")
     void dedicatedMaster(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = start(namespaces, ClusterManifest.load("small").withoutOwnIndices().putInPool("data", "replicas", "1"));
+        Cluster cluster = start(
+                namespaces, ClusterManifest.load("small").withoutOwnIndices().putInPool("data", "replicas", "1"));
 
         String node = cluster.name() + "-data-0";
         awaitCause(cluster, node, "has left the cluster", makeReadOnly(cluster, node), figures, "read-only-data");

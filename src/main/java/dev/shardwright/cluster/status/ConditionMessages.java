@@ -68,7 +68,7 @@ final class ConditionMessages {
                 + ". See the failed probe in kubectl describe pod "
                 + nodes.getFirst().node()
                 + ", the lines about readiness in its log, and GET /_nodes/shutdown. Nodes also lose a master that cannot write to its volume: its log then has \"health check of\"."
- + " In that case, or if you find no cause, delete the pod of the elected master, or this pod";
+                + " In that case, or if you find no cause, delete the pod of the elected master, or this pod";
     }
 
     /** Why there are no current facts from Elasticsearch. */

@@ -66,7 +66,8 @@ final class RedShardAdvice {
 
     private static String orRestore(ReconcileResult report) {
         Optional<RecoveryPoint> point = report.additions().recoveryPoint();
-        String why = "kubectl shardwright why " + report.cluster().getMetadata().getName() + " -n " + report.cluster().getMetadata().getNamespace();
+        String why = "kubectl shardwright why " + report.cluster().getMetadata().getName() + " -n "
+                + report.cluster().getMetadata().getNamespace();
         if (point.map(RecoveryPoint::newest).isEmpty()) {
             return ". No complete snapshot is known: " + why
                     + " looks for one. The last step is to give the shard up, with all its documents";

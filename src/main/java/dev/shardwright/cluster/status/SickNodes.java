@@ -1,16 +1,16 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.elasticsearch.cluster.NodeHealth;
-import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeProcess;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.OwnAnswer;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.SickNodeRule.Fault;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
@@ -28,8 +28,9 @@ final class SickNodes {
         List<NodePlan> running = report.plan().nodes().stream()
                 .filter(node -> node.view().pod().flatMap(NodeProcess::of).isPresent())
                 .toList();
-        List<Finding> faults =
-                running.stream().flatMap(node -> fault(node, report).or(() -> staysOutside(node, report)).stream()).toList();
+        List<Finding> faults = running.stream()
+                .flatMap(node -> fault(node, report).or(() -> staysOutside(node, report)).stream())
+                .toList();
         return faults.isEmpty()
                 ? running.stream().flatMap(node -> blockedRestart(node, report).stream())
                 : faults.stream();
@@ -58,7 +59,9 @@ final class SickNodes {
         Pod pod = node.view().pod().orElseThrow();
         Instant since = report.unattendedSince().get(node.node());
         boolean namesItsVolume = node.view().isMasterEligible()
-                && ElasticVersion.parse(Observation.versionOf(pod.getMetadata())).filter(version -> version.atLeast(8, 7)).isPresent();
+                && ElasticVersion.parse(Observation.versionOf(pod.getMetadata()))
+                        .filter(version -> version.atLeast(8, 7))
+                        .isPresent();
         if (since == null || namesItsVolume || !NodeCondition.hasBeenReady(pod)) {
             return Optional.empty();
         }
@@ -68,7 +71,8 @@ final class SickNodes {
                         ConditionReason.NodeUnhealthy,
                         node.node(),
                         report.wasFound(StatusCheck.SickNode, node.node()) ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
-                        node.node() + " has left the cluster and does not join again. If its log has \"this node is unhealthy\","
+                        node.node()
+                                + " has left the cluster and does not join again. If its log has \"this node is unhealthy\","
                                 + " it cannot write to its volume. " + advice(Fault.VOLUME_FAILS, node, report)
                                 + ". Without that line, check the network between the pods, port 9300" + PAGE));
     }

@@ -54,7 +54,9 @@ record NodeHealthReader(Function<String, Reply<JsonNode>> get, BooleanSupplier a
     private NodeHealth withoutMaster() {
         Reply<JsonNode> reply = get.apply(REPORT);
         if (reply instanceof Failure<JsonNode> failure) {
-            return failure.problem() == FailureKind.UNEXPECTED ? unlessFull(new NodeHealth(State.NO_MASTER, ONLY_IN_LOG)) : new NodeHealth(State.NO_MASTER);
+            return failure.problem() == FailureKind.UNEXPECTED
+                    ? unlessFull(new NodeHealth(State.NO_MASTER, ONLY_IN_LOG))
+                    : new NodeHealth(State.NO_MASTER);
         }
         JsonNode report = reply.asOptional().orElseThrow().at("/indicators/master_is_stable");
         if (report.path("status").asText("green").equals("green")) {

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
@@ -12,6 +11,7 @@ import dev.shardwright.cluster.observation.OwnAnswer;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -169,7 +169,8 @@ class OutageTest extends ReconciledOverTime {
     @Test
     void dataNodeThatStaysOutsideMayHaveAFailingVolume() {
         assertThat(outside(30)).as("it may have just lost its master").startsWith("False Disrupted");
-        assertThat(outside(60)).startsWith("True NodeUnhealthy: es-all-0 has left the cluster")
+        assertThat(outside(60))
+                .startsWith("True NodeUnhealthy: es-all-0 has left the cluster")
                 .contains("cannot write to its volume", "delete pod es-all-0")
                 .doesNotContain("status.findings");
     }

@@ -25,10 +25,14 @@ class NodeHealthReaderTest {
     private static final String UNHEALTHY = "this node is unhealthy: health check failed on [/data]";
 
     private final Map<String, Reply<JsonNode>> replies = new HashMap<>(Map.of(
-            NodeHealthReader.ROOT, answer("name: a"),
-            NodeHealthReader.MASTER, Reply.failure(FailureKind.NO_MASTER, "503"),
-            NodeHealthReader.DISK, answer("{}"),
- NodeHealthReader.SELF, answer("nodes: {own: {name: a}}")));
+            NodeHealthReader.ROOT,
+            answer("name: a"),
+            NodeHealthReader.MASTER,
+            Reply.failure(FailureKind.NO_MASTER, "503"),
+            NodeHealthReader.DISK,
+            answer("{}"),
+            NodeHealthReader.SELF,
+            answer("nodes: {own: {name: a}}")));
 
     @ParameterizedTest
     @CsvSource({"5000000000, VOLUME_FAILS", "null, VOLUME_FAILS", "0, VOLUME_FULL", "20480, VOLUME_FULL"})
@@ -50,7 +54,8 @@ class NodeHealthReaderTest {
     @Test
     void fullVolumeIsFoundWithoutTheWordOfTheNode() {
         replies.put(NodeHealthReader.DISK, answer("nodes: {fs: {available_in_bytes: 0}}"));
-        replies.put(NodeHealthReader.REPORT, answer("indicators: {master_is_stable: {status: red, symptom: discovery}}"));
+        replies.put(
+                NodeHealthReader.REPORT, answer("indicators: {master_is_stable: {status: red, symptom: discovery}}"));
         assertThat(read().state()).isEqualTo(State.VOLUME_FULL);
 
         replies.put(NodeHealthReader.REPORT, Reply.failure(FailureKind.UNEXPECTED, "405"));
