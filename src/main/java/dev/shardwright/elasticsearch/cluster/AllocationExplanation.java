@@ -135,7 +135,7 @@ public record AllocationExplanation(
                 .sorted(Comparator.comparing(refusal -> refusal.getKey().equals(AWARENESS)))
                 .map(refusal -> refusal.getKey() + ": " + refusal.getValue())
                 .collect(Collectors.joining("; "));
-        return (isRefused() ? "Elasticsearch does not allocate " : "Elasticsearch has yet to allocate ") + shard + " ("
-                + decision + "): " + (deciders.isEmpty() ? summary : deciders).replaceAll("\\.$", "");
+        return "Elasticsearch does not allocate " + shard + " (" + decision + "): "
+                + (deciders.isEmpty() ? summary : deciders).replaceAll("\\.$", "");
     }
 }
