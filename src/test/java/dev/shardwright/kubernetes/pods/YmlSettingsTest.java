@@ -84,7 +84,7 @@ class YmlSettingsTest {
 
     /** Users must not be able to set any setting that the operator writes. */
     @Test
-    void everySettingThatTheOperatorWritesIsRefusedFromUsers() {
+    void everySettingThatTheOperatorWritesIsRefusedFromUsersOrIsADefault() {
         ElasticCluster cluster = Fixtures.clusterWith("""
                 placement: {zoneKey: topology.kubernetes.io/zone}
                 kernel: {maxMapCount: {mode: DisableMmap}}
@@ -92,8 +92,9 @@ class YmlSettingsTest {
         assertThat(ElasticsearchYml.of(cluster, cluster.getSpec().nodePools().getFirst())
                         .lines()
                         .map(line -> line.substring(1, line.indexOf("\": "))))
-                .isNotEmpty()
-                .allSatisfy(
-                        key -> assertThat(OwnedSettings.why(key, true)).as(key).isPresent());
+                .hasSizeGreaterThan(1)
+                .filteredOn(key -> OwnedSettings.why(key, true).isEmpty())
+                .as("the defaults, which users can change")
+                .containsExactly("monitor.fs.health.refresh_interval");
     }
 }
