@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All checks behind the condition Stalled, the most urgent first. Their names are stored in status.findings. */
-@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 enum StatusCheck {
     Spec(Kind.CAUSE, ChangeFindings::spec),
     KeptVolumes(Kind.CAUSE_OF_OUTAGE, NodeFindings::keptVolumes),
