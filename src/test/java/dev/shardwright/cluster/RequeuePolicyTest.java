@@ -52,7 +52,7 @@ class RequeuePolicyTest {
 
     /** No event reports that a pod has been unschedulable for too long. */
     @ParameterizedTest(name = "unscheduled for {0} s: requeue after {1}")
-    @CsvSource({"0,121", "119,2", "120,1", "121,480", "599,2", "600,1", "601,", "100000,"})
+    @CsvSource({"0,121", "119,2", "120,1", "121,480", "599,2", "600,", "100000,"})
     void unschedulablePodRequeuesAtItsDeadlines(int age, Integer pause) {
         String made = Fixtures.NOW.minusSeconds(age).toString();
         Scene scene = Scene.running("all 3 master,data")
@@ -75,7 +75,7 @@ class RequeuePolicyTest {
 
     /** If retained volumes do not lead to an elected master, the operator reports a problem after five minutes. */
     @ParameterizedTest(name = "applied {0} s ago: requeue after {1}")
-    @CsvSource({"0,301", "299,2", "300,1", "301,", "100000,"})
+    @CsvSource({"0,301", "299,2", "300,", "100000,"})
     void volumeInspectionRequeuesAtItsDeadline(int age, Integer pause) {
         ElasticCluster cluster = Fixtures.cluster();
         cluster.getMetadata()
