@@ -18,7 +18,7 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
         Invalid,
         /** Something is lost, or pods stop. */
         Disruptive,
-        /** That is not known. */
+        /** That is not known, or a change is not judged. */
         Unknown,
         NoRestart,
         /** Nothing was compared. */
@@ -42,6 +42,6 @@ public record Preview(boolean compared, List<ResourceReport> reports, List<Strin
         if (!compared) {
             return Result.Valid;
         }
-        return report.change() == Change.UNKNOWN ? Result.Unknown : Result.NoRestart;
+        return report.change() == Change.UNKNOWN || !report.notJudged().isEmpty() ? Result.Unknown : Result.NoRestart;
     }
 }

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * @param blocked what would hold the change now, such as {@code search-data-3 has the only copy of logs-7[0]}
  * @param notes other effects, such as a volume that grows
  * @param unchecked what the preview could not find out, and why
+ * @param notJudged the changes that are shown neither to be harmless nor to lose something
+ * @param harmless the changes that are shown to be harmless, each with the reason
  * @param fields the changed fields that are not among the causes of its pools
  * @param environment the folder that tells it from a resource of the same name; usually empty
  */
@@ -28,11 +30,15 @@ public record ResourceReport(
         List<String> notes,
         List<String> unchecked,
         List<Loss> losses,
+        List<String> notJudged,
+        List<String> harmless,
         List<String> fields,
         String environment) {
 
     public ResourceReport {
         losses = losses == null ? List.of() : List.copyOf(losses);
+        notJudged = notJudged == null ? List.of() : List.copyOf(notJudged);
+        harmless = harmless == null ? List.of() : List.copyOf(harmless);
         fields = fields == null ? List.of() : List.copyOf(fields);
         environment = environment == null ? "" : environment;
         change = change == null ? Change.UNKNOWN : change;
@@ -60,6 +66,13 @@ public record ResourceReport(
     public ResourceReport losing(List<Loss> more) {
         return ResourceReportBuilder.builder(this)
                 .losses(Stream.concat(losses.stream(), more.stream()).toList())
+                .build();
+    }
+
+    /** A copy with a change that a person must judge. The text begins with the field, if there is one. */
+    public ResourceReport notJudging(String what) {
+        return ResourceReportBuilder.builder(this)
+                .notJudged(Stream.concat(notJudged.stream(), Stream.of(what)).distinct().toList())
                 .build();
     }
 

@@ -58,6 +58,8 @@ final class JsonPreview {
         report.unchecked().forEach(resource.putArray("unchecked")::add);
         resource.put("environment", report.environment());
         report.fields().forEach(resource.putArray("fields")::add);
+        report.notJudged().forEach(resource.putArray("notJudged")::add);
+        report.harmless().forEach(resource.putArray("harmless")::add);
         ArrayNode losses = resource.putArray("losses");
         for (Loss loss : report.losses()) {
             loss.names()

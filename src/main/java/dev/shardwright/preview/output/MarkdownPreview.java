@@ -41,6 +41,7 @@ final class MarkdownPreview {
                 new StringBuilder("\n#### " + code(wording.title(report)) + ": " + wording.headline(report) + "\n\n");
         report.problems().forEach(problem -> text.append(item("**error**", Wording.withPlace(problem))));
         report.losses().forEach(loss -> text.append(item("**loss**", loss.text())));
+        report.notJudged().forEach(what -> text.append(item("**not judged**", what)));
         for (PoolChange pool : report.pools()) {
             text.append(item("**" + pool.action().word() + " " + pool.nodes().size() + "** in", pool.pool()));
             pool.causes()

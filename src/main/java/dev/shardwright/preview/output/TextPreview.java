@@ -18,6 +18,7 @@ final class TextPreview {
             lines.add(wording.title(report) + ": " + wording.headline(report));
             report.problems().forEach(problem -> lines.add("  error: " + Wording.withPlace(problem)));
             report.losses().forEach(loss -> lines.add("  loss: " + loss.text()));
+            report.notJudged().forEach(text -> lines.add("  not judged: " + text));
             lines.addAll(pools(report.pools()));
             report.fields().forEach(field -> lines.add("  " + field));
             report.blocked().forEach(text -> lines.add("  blocked: " + text));

@@ -154,6 +154,7 @@ record Wording(Preview preview) {
         return (report.change() == Change.UNCHANGED || !preview.compared())
                 && report.pools().isEmpty()
                 && report.losses().isEmpty()
+                && report.notJudged().isEmpty()
                 && report.problems().isEmpty()
                 && report.warnings().isEmpty()
                 && report.blocked().isEmpty()
