@@ -1252,11 +1252,29 @@ spec:
                       maximum: 2147483647
                       minimum: 1
                       type: integer
+                    minReadySeconds:
+                      description: "How many seconds the nodes that have a change\
+                        \ must have been ready before the next node restarts for it.\
+                        \ A crash starts the time again, so a change that fails under\
+                        \ load stops at its first node. Repairs and reverts do not\
+                        \ wait. Default 0."
+                      maximum: 3600
+                      minimum: 0
+                      type: integer
                     restartTrigger:
                       description: Change this to any new text to start a rolling
                         restart of all nodes.
                       maxLength: 100
                       type: string
+                    snapshotBeforeUpgrade:
+                      description: "Whether a Snapshot of the whole cluster is taken\
+                        \ before the first node gets a new version, which cannot be\
+                        \ undone. Not set: it is taken if the cluster has a writable\
+                        \ SnapshotRepository that is ready. If that is not possible,\
+                        \ the operator warns and upgrades without it. true: no node\
+                        \ gets the new version without it. false: none is taken. The\
+                        \ Snapshot stays until you delete it."
+                      type: boolean
                     stopDelaySeconds:
                       description: "How many seconds a node goes on serving requests\
                         \ after its pod was deleted or evicted, so that Services and\

@@ -24,7 +24,8 @@ ElasticCluster:
     nodePools.storage.size, nodePools.storage.storageClassName, nodePools.storage.volumeAttributesClassName,
     restoreFrom.before, restoreFrom.ifNone, restoreFrom.includeSecurity, restoreFrom.repositoryRef.name,
     restoreFrom.schedule, restoreFrom.since, restoreFrom.snapshot, transport.trustedCAs, update.check,
-    update.ignoreRules, update.maxSurge, update.maxUnavailable, update.trial]
+    update.ignoreRules, update.maxSurge, update.maxUnavailable, update.minReadySeconds, update.snapshotBeforeUpgrade,
+    update.trial]
 ElasticUser:
   DESTRUCTIVE: [clusterRef.name, clusterRef.namespace, credential, roles, rotateEvery, rotationTrigger, secretName]
   HARMLESS: [url]

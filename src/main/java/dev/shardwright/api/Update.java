@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 
 /** How many nodes may change at the same time. */
@@ -60,7 +61,24 @@ public record Update(
                 + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. Required:"
                 + " a change that could not be tried waits too. Never:"
                 + " nodes restart without a trial.")
-        TrialPolicy trial) {
+        TrialPolicy trial,
+
+        @JsonPropertyDescription("Whether a Snapshot of the whole cluster is taken before the first node gets a new"
+                + " version, which cannot be undone. Not set: it is taken if the cluster has a writable"
+                + " SnapshotRepository that is ready. If that is not possible, the operator warns and upgrades without"
+                + " it. true: no node gets the new version without it. false: none is taken. The Snapshot stays until"
+                + " you delete it.")
+        Boolean snapshotBeforeUpgrade,
+
+        @Min(0)
+        @Max(MAX_MIN_READY_SECONDS)
+        @JsonPropertyDescription("How many seconds the nodes that have a change must have been ready before the next"
+                + " node restarts for it. A crash starts the time again, so a change that fails under load stops at its"
+                + " first node. Repairs and reverts do not wait. Default 0.")
+        Integer minReadySeconds) {
+
+    /** The limit keeps the time short in which an upgrade has nodes of two versions. */
+    public static final int MAX_MIN_READY_SECONDS = 3600;
 
     /** With the default delay, and with trials. */
     public Update(
@@ -69,12 +87,17 @@ public record Update(
             String restartTrigger,
             List<OverridableRule> ignoreRules,
             String check) {
-        this(maxUnavailable, maxSurge, restartTrigger, ignoreRules, check, null, null);
+        this(maxUnavailable, maxSurge, restartTrigger, ignoreRules, check, null, null, null, null);
     }
 
     public Update {
         maxUnavailable = maxUnavailable == null ? 1 : maxUnavailable;
         maxSurge = maxSurge == null ? 1 : maxSurge;
         ignoreRules = Copies.of(ignoreRules).stream().distinct().toList();
+    }
+
+    /** {@code minReadySeconds}, or zero if it is not set. */
+    public Duration minReady() {
+        return Duration.ofSeconds(minReadySeconds == null ? 0 : minReadySeconds);
     }
 }
