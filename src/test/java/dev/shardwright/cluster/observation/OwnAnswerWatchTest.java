@@ -40,13 +40,13 @@ class OwnAnswerWatchTest {
         Scene scene = Scene.running("all 2 master,data")
                 .pod("es-all-0", pod -> pod.ready().ip("10.0.0.1"))
                 .pod("es-all-1", pod -> pod.ready().ip("10.0.0.2"));
-        assertThat(NodeProcess.inDoubt("es", scene.observe())).isEmpty();
+        assertThat(NodeProcess.toAsk("es", scene.observe())).isEmpty();
 
         scene.answers(answer -> answer.without("es-all-1"));
-        assertThat(NodeProcess.inDoubt("es", scene.observe())).hasSize(1);
+        assertThat(NodeProcess.toAsk("es", scene.observe())).hasSize(1);
 
         scene.failing(FailureKind.TIMED_OUT);
-        assertThat(NodeProcess.inDoubt("es", scene.observe())).hasSize(2);
+        assertThat(NodeProcess.toAsk("es", scene.observe())).hasSize(2);
     }
 
     @Test

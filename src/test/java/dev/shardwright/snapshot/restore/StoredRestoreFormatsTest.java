@@ -33,6 +33,13 @@ class StoredRestoreFormatsTest {
     }
 
     @Test
+    void settingsThatAnOverwriteKeeps() {
+        Coverage coverage = StoredSamples.read("restore.coverage.overwrite", Coverage.class);
+
+        assertThat(coverage.keptSettings()).containsOnlyKeys("a");
+    }
+
+    @Test
     void compressedRecord() {
         assertThat(inStatus("restore.record.compressed"))
                 .isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));
