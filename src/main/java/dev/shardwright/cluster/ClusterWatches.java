@@ -152,7 +152,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
             directory.realms().update(id, realm(cluster, result, target));
             monitor.watch(id, target(cluster, result, RunningNode.toPoll(result.seen())), mode);
             monitor.watchNodes(
-                    id, result.uuid().isPresent() ? NodeProcess.inDoubt(id.getName(), result.seen()) : Map.of());
+                    id, result.uuid().isPresent() ? NodeProcess.toAsk(id.getName(), result.seen()) : Map.of());
         }
     }
 

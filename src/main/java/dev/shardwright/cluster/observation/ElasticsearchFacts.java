@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param pollFailure the error of the last poll; empty if it succeeded
  * @param stepFailure why a change that the operator requested failed; empty after the next change that succeeds,
  *     and when no such change is requested any more
- * @param ownAnswers what the nodes of {@link NodeProcess#inDoubt} have answered at their own addresses
+ * @param ownAnswers what the nodes of {@link NodeProcess#toAsk} have answered at their own addresses
  */
 public record ElasticsearchFacts(
         Optional<Known> known,

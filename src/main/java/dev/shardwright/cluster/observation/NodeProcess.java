@@ -21,7 +21,7 @@ public record NodeProcess(String podUid, String startedAt) {
     }
 
     /** The nodes to ask at their own addresses: all while polls fail, and otherwise those that are no ready members. */
-    public static Map<NodeProcess, Endpoint> inDoubt(String cluster, Observation seen) {
+    public static Map<NodeProcess, Endpoint> toAsk(String cluster, Observation seen) {
         Map<NodeProcess, Endpoint> nodes = new LinkedHashMap<>();
         if (seen.elasticsearch().equals(ElasticsearchFacts.NONE)) {
             return nodes;

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.FindingStatus;
@@ -68,7 +69,7 @@ final class Findings {
         Finding first =
                 all.stream().filter(finding -> !isAdvice(finding)).findFirst().orElse(all.getFirst());
         if (isAdvice(first)) {
-            return stalled(first.reason(), all.stream().map(Finding::message).collect(Collectors.joining(". Also: ")));
+            return stalled(first.reason(), StalledRule.together(all.stream().map(Finding::message)));
         }
         String others = all.stream()
                 .skip(1)

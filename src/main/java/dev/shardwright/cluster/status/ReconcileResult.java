@@ -219,9 +219,14 @@ public record ReconcileResult(
 
     /** Whether the stored status has a finding of this check about this subject. */
     boolean wasFound(StatusCheck check, String subject) {
+        return storedAbout(check, subject).isPresent();
+    }
+
+    Optional<FindingStatus> storedAbout(StatusCheck check, String subject) {
         return storedFindings().stream()
                 .filter(found -> check.name().equals(found.check()))
-                .anyMatch(found -> ("," + found.subject() + ",").contains("," + subject + ","));
+                .filter(found -> ("," + found.subject() + ",").contains("," + subject + ","))
+                .findFirst();
     }
 
     /** A finding in the stored status. A status without that field has only the first one, as its condition. */

@@ -79,13 +79,8 @@ final class SickNodes {
 
     /** After a restart of the operator, a finding stays until the node was asked again. */
     private static Optional<Finding> stored(NodePlan node, ReconcileResult report) {
-        if (node.view().member().isPresent() || !report.wasFound(StatusCheck.SickNode, node.node())) {
-            return Optional.empty();
-        }
-        return report.cluster().getStatus().findings().stream()
-                .filter(found -> StatusCheck.SickNode.name().equals(found.check())
-                        && node.node().equals(found.subject()))
-                .findFirst()
+        return report.storedAbout(StatusCheck.SickNode, node.node())
+                .filter(found -> node.view().member().isEmpty())
                 .map(found -> Finding.now(ConditionReason.NodeUnhealthy, node.node(), found.message()));
     }
 
