@@ -17,8 +17,18 @@ refused() {
   exit $REFUSED
 }
 
+# require_writable PATH...: a command that was run with sudo leaves files of root in target/.
+require_writable() {
+  local path
+  for path in "$@"; do
+    [ ! -e "$path" ] || [ -w "$path" ] ||
+      die "you cannot write to $path. If it belongs to another user, run: sudo chown -R $(id -u) $(printf %q "${DEV%/*}/target")"
+  done
+}
+
 new_log() {
   export SHARDWRIGHT_LOG=${DEV%/*}/target/dev.log
+  require_writable "${SHARDWRIGHT_LOG%/*}" "$SHARDWRIGHT_LOG"
   mkdir -p "${SHARDWRIGHT_LOG%/*}"
   : >"$SHARDWRIGHT_LOG"
 }
@@ -49,14 +59,14 @@ logged() {
   set -e
   eval "$traps"
   if [ -n "${display:-}" ]; then
-    kill "$display"
+    kill "$display" 2>/dev/null || true
     wait "$display" 2>/dev/null || true
     printf '\r\033[K' >&2
   fi
   [ $code = 0 ] && return
   if [ $code = $REFUSED ] && grep -a '^Cannot download ' "$SHARDWRIGHT_LOG" | tail -n 1 | grep . >&2; then exit $REFUSED; fi
-  # Prints the last lines of the command's output.
-  tr '\r' '\n' <"$SHARDWRIGHT_LOG" | awk '/^== / {said = ""} {said = said "       " $0 "\n"} END {printf "%s", said}' | tail -n 15 >&2
+  # Prints the last lines of the command's output. In other locales than C, the tools of macOS fail on a broken character.
+  LC_ALL=C tr '\r' '\n' <"$SHARDWRIGHT_LOG" | LC_ALL=C awk '/^== / {said = ""} {said = said "       " $0 "\n"} END {printf "%s", said}' | tail -n 15 >&2
   die "failed: $what; see $SHARDWRIGHT_LOG"
 }
 
@@ -66,7 +76,7 @@ show_progress() {
   [ "$width" -gt 0 ] || width=80
   while kill -0 $$ 2>/dev/null; do
     # Progress bars overwrite their line with a carriage return.
-    line=$(tail -c 1000 "$SHARDWRIGHT_LOG" | tr '\r' '\n' | LC_ALL=C tr -cd '[:print:]\n' | grep . | tail -n 1)
+    line=$(tail -c 1000 "$SHARDWRIGHT_LOG" | LC_ALL=C tr '\r' '\n' | LC_ALL=C tr -cd '[:print:]\n' | sed '/^$/d' | tail -n 1)
     line="       $((SECONDS - began)) s: $line"
     printf '\r\033[K%s' "${line:0:$((width - 1))}" >&2
     sleep 0.5
