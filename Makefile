@@ -22,7 +22,11 @@ demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and wait
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/demo
 
 .PHONY: test
-test: test-tools kube browser ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
+test: ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
+	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)'
+
+.PHONY: test-here
+test-here: kube browser
 	@dev/maven test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT))
 	@. dev/versions && dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 
@@ -30,10 +34,6 @@ test: test-tools kube browser ## Runs all tests that need no running pods: unit 
 test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
 	@$(MVN) test-compile
 	@. dev/versions && dev/test-kubernetes $$EARLIER_KUBERNETES $$KUBERNETES $$LATER_KUBERNETES
-
-.PHONY: test-tools
-test-tools:
-	@dev/require-test-tools
 
 .PHONY: lint
 lint: ## Runs shellcheck, ruff, mypy and actionlint, checks the format, and compiles with Error Prone, where any warning is an error

@@ -3,7 +3,7 @@
 # demo, e2e and bench source this file, and then have KUBECONFIG and kubectl.
 DEV=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=$(dirname "$DEV")
-for part in common which-cluster elasticsearch-versions results-page; do
+for part in common requirements which-cluster elasticsearch-versions results-page; do
   # shellcheck source=/dev/null
   . "$DEV/lib/$part.sh"
 done
@@ -18,7 +18,7 @@ cluster_up() {
       # Builds the Elasticsearch images with their official names. They are built once and cached.
       choose_elasticsearch "$1" "${2:-elasticsearch}"
       # The cache also has the versions that single tests load themselves. Each would cost time and disk on all nodes.
-      [ "$1" != each-major ] || export PRELOAD="pause elasticsearch-${ELASTICSEARCH_VERSIONS// / elasticsearch-}"
+      export PRELOAD="${PRELOAD:-pause elasticsearch-${ELASTICSEARCH_VERSIONS// / elasticsearch-}}"
       step "starting the local Kubernetes (dev/cluster up)"
       "$DEV/cluster" up
       KUBECONFIG=$("$DEV/cluster" kubeconfig)

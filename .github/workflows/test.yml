@@ -41,6 +41,18 @@ jobs:
             target/surefire-reports
             target/dev.log
 
+  # The runners have all tools, so make test alone would not use the container.
+  development-container:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - run: dev/container make test WITHOUT=simulation
+
   image:
     strategy:
       fail-fast: false

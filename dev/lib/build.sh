@@ -18,22 +18,27 @@ build() {
     elif online; then
       details "downloading $program" into_cache get_official "$program"
     elif [[ $program == prom* ]]; then
-      details "unpacking Debian's package prometheus, because dl.k8s.io does not answer" into_cache get_from_debian prometheus
+      details "unpacking Debian's package prometheus, because $SITES_ERROR" into_cache get_from_debian prometheus
     elif [[ " etcd-$ETCD coredns-$COREDNS " == *" $program "* || " $LATER_KUBERNETES " == *" ${program#kube-apiserver-} "* ]]; then
       install_packages "$GO_PACKAGES"
       check_go
-      details "building $program from source, because dl.k8s.io does not answer" into_cache get_from_source "$program"
+      details "building $program from source, because $SITES_ERROR" into_cache get_from_source "$program"
     else
-      details "downloading $program from conda-forge, because dl.k8s.io does not answer" into_cache get_from_conda_forge "$program"
+      details "downloading $program from conda-forge, because $SITES_ERROR" into_cache get_from_conda_forge "$program"
     fi
   done
 }
 
-# online: whether dl.k8s.io responds within 3 seconds.
+# online: whether dl.k8s.io responds within 3 seconds. If not, SITES_ERROR says why.
 online() {
+  local error
   install_packages "curl:curl /etc/ssl/certs/ca-certificates.crt:ca-certificates"
-  ONLINE=${ONLINE:-$(curl -sfL --max-time 3 -o /dev/null "$SITES/dl.k8s.io/release/$KUBERNETES/bin/linux/amd64/kubectl.sha256" && echo yes || echo no)}
-  [ "$ONLINE" = yes ]
+  if [ -z "${SITES_ERROR+asked}" ]; then
+    SITES_ERROR=
+    error=$(curl -sSfL --max-time 3 -o /dev/null "$SITES/dl.k8s.io/release/$KUBERNETES/bin/linux/amd64/kubectl.sha256" 2>&1) ||
+      SITES_ERROR="a request to dl.k8s.io failed (${error%%$'\n'*})"
+  fi
+  [ -z "$SITES_ERROR" ]
 }
 
 # into_cache COMMAND...: runs COMMAND in a temporary folder, and moves the programs that it creates into the cache. An

@@ -35,9 +35,6 @@ apt_require() {
   apt_install $1 || refused "the packages $1" "$APT_ADVICE"
 }
 
-# The programs that the tests of the console look for in PATH.
-has_browser() { command -v "${CHROMIUM:-chromium-headless-shell}" chromium chromium-browser google-chrome chrome >/dev/null; }
-
 can_install() { [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; }
 
 apt_install() {

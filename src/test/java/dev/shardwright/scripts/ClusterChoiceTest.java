@@ -21,8 +21,8 @@ class ClusterChoiceTest {
                 "''       | /var/lib/shardwright-dev/kubeconfig/admin   | true  | local    | local",
                 "''       | CACHE/kind/kubeconfig                       | true  | kind     | kind",
                 "''       | CACHE/kind/kubeconfig:/home/me/.kube/config | true  | kind     | kind",
-                "''       | /home/me/.kube/config:CACHE/kind/kubeconfig | true  | existing | existing",
-                "''       | /home/me/kind/kubeconfig                    | true  | existing | existing",
+                "''       | /home/me/.kube/config:CACHE/kind/kubeconfig | true  | kind     | existing",
+                "''       | /home/me/kind/kubeconfig                    | false | local    | existing",
                 "existing | CACHE/kind/kubeconfig                       | true  | existing | existing",
                 "kind     | /home/me/.kube/config                       | false | kind     | kind",
             })
@@ -30,11 +30,33 @@ class ClusterChoiceTest {
         ScriptRunner scripts = new ScriptRunner(work)
                 .set("CLUSTER", cluster)
                 .set("KUBECONFIG", kubeconfig.replace("CACHE", work + "/cache"))
+                .program("id", "echo 0")
+                .program("uname", "echo Linux")
                 .program("docker", String.valueOf(docker));
 
-        assertThat(scripts.runWith("lib/common lib/which-cluster", """
-                                (choose_cluster --prefer-kind; echo "$CLUSTER")
+        assertThat(scripts.runWith("lib/common lib/requirements lib/which-cluster", """
+                                has_own_image() { false; }
+                                (choose_cluster --for-demo; echo "$CLUSTER")
                                 (choose_cluster; echo "$CLUSTER")""").messages())
                 .containsExactly(forDemo, forTests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "newest, '', pause elasticsearch-9.0.1",
+        "each-major, '', pause elasticsearch-9.0.1 elasticsearch-8.1.2",
+        "each-major, pause, pause"
+    })
+    void localNodesStartWithTheImagesOfTheRun(String which, String preload, String loaded) throws Exception {
+        ScriptRunner scripts = new ScriptRunner(work)
+                .set("CLUSTER", "local")
+                .set("PRELOAD", preload)
+                .set("ELASTICSEARCH_VERSIONS", "9.0.1 8.1.2");
+        scripts.script("images/build", "echo image.tar");
+        scripts.script("cluster", "echo $PRELOAD");
+
+        assertThat(scripts.runWith("target-cluster", "DEV=%s; cluster_up %s".formatted(work, which))
+                        .messages())
+                .containsExactly(loaded);
     }
 }

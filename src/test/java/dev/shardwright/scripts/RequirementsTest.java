@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.DevVersions;
 import dev.shardwright.scripts.ScriptRunner.Result;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +28,7 @@ class RequirementsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"make test", "make fuzz", "dev/cluster status", "dev/images/build help", "dev/release"})
+    @ValueSource(strings = {"make fuzz", "dev/cluster status", "dev/images/build help", "dev/release"})
     void onAMacTheFirstLineSaysThatLinuxIsNeeded(String command) throws Exception {
         scripts.program("uname", "echo Darwin");
 
@@ -43,25 +40,11 @@ class RequirementsTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "make test needs Linux")
-    void withoutRootAllMissingToolsAreNamedAtOnce() throws Exception {
-        Files.delete(work.resolve("path/mvn"));
-        scripts.program("id", "echo 1000")
-                .set("CHROMIUM", "")
-                .onlyPrograms("basename", "cut", "date", "dirname", "head", "sed", "sort", "uname");
-
-        Result result = scripts.run("dev/require-test-tools");
-
-        assertThat(result.code()).isNotZero();
-        assertThat(result.messages()).singleElement().asString().contains("Maven", "Chromium", "as root");
-    }
-
-    @Test
     void kindIsNotCreatedIfDockerHasTooLittleMemory() throws Exception {
         Result result = kindUp(4 * GIGABYTE, "28.2.2", true);
 
         assertThat(result.code()).isNotZero();
-        assertThat(result.messages()).singleElement().asString().contains("4000 MB", "7500 MB", "Docker Desktop");
+        assertThat(result.output()).contains("4000 MB", "7500 MB", "Docker Desktop");
         assertThat(work.resolve("created")).doesNotExist();
     }
 
@@ -70,7 +53,7 @@ class RequirementsTest {
         Result result = kindUp(8 * GIGABYTE, "28.2.2", false);
 
         assertThat(result.code()).isNotZero();
-        assertThat(result.messages()).singleElement().asString().contains("docker-buildx");
+        assertThat(result.output()).contains("docker-buildx");
         assertThat(work.resolve("created")).doesNotExist();
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class ScriptRunner {
     /** The variables of the caller that would change what the scripts do. */
     private static final List<String> REMOVED =
-            List.of("CLUSTER", "KUBECONFIG", "KIND_IMAGE", "ELASTICSEARCH_VERSIONS", "MAKEFLAGS", "MAKELEVEL");
+            List.of("CLUSTER", "KUBECONFIG", "IMAGE", "KIND_IMAGE", "PRELOAD", "WITHOUT", "ELASTICSEARCH_VERSIONS", "MAKEFLAGS", "MAKELEVEL");
 
     /** A process that starts while a script is written inherits the open file, and Linux then does not run the script. */
     private static final Object WRITE_OR_START = new Object();
