@@ -24,6 +24,7 @@ public record FakeCatalog(List<SnapshotInfo> snapshots) implements SnapshotCatal
                 info.state(),
                 info.featureStates(),
                 info.globalState(),
+                info.version(),
                 info.start(),
                 info.end(),
                 info.metadata());

@@ -81,6 +81,7 @@ public class FakeElasticsearch implements DataApi {
     public final Map<String, RepositoryInfo> repositories = new TreeMap<>();
     /** The snapshots of all repositories. */
     public Map<String, FakeSnapshot> snapshots = new TreeMap<>();
+    public String version = "8.19.21";
 
     public final Set<String> nodes = new TreeSet<>(Set.of("es-1", "es-2"));
     /** One data node without attributes. */
@@ -170,7 +171,7 @@ public class FakeElasticsearch implements DataApi {
     @Override
     public Reply<ServerIdentity> identity() {
         return Reply.answer(
-                new ServerIdentity("es", Optional.of(UUID), "8.19.21", ServerIdentity.Distribution.ELASTICSEARCH));
+                new ServerIdentity("es", Optional.of(UUID), version, ServerIdentity.Distribution.ELASTICSEARCH));
     }
 
     @Override

@@ -38,6 +38,8 @@ public final class FakeSnapshot {
 
     /** Whether its file in the root of the repository is gone. It is still listed. */
     public boolean unreadable;
+    /** As the cluster that reads it reports it. */
+    public String version = "8.19.21";
 
     public FakeSnapshot(String name, Map<String, String> metadata, Instant start, Instant end) {
         this.name = name;
@@ -76,7 +78,7 @@ public final class FakeSnapshot {
                 List.copyOf(features.keySet()),
                 features.values().stream().flatMap(List::stream).toList(),
                 Optional.of(globalState),
-                Optional.of("8.19.21"),
+                Optional.of(version),
                 Optional.of(start),
                 isRunning ? Optional.empty() : Optional.of(end),
                 isRunning

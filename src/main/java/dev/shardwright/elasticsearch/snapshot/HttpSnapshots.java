@@ -194,7 +194,7 @@ public interface HttpSnapshots extends SnapshotApi {
     default Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
         String query = "?master_timeout=3s&ignore_unavailable=true&filter_path=snapshots.snapshot,snapshots.uuid,"
                 + "snapshots.state,snapshots.feature_states.feature_name,snapshots.include_global_state,"
-                + "snapshots.start_time_in_millis,snapshots.end_time_in_millis,snapshots.metadata";
+                + "snapshots.version,snapshots.start_time_in_millis,snapshots.end_time_in_millis,snapshots.metadata";
         return client().askAll(
                         ExactNameClient.parts(names).stream()
                                 .map(part -> Request.get(

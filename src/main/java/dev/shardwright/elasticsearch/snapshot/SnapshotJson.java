@@ -92,6 +92,7 @@ final class SnapshotJson {
                 SnapshotInfo.State state,
                 Optional<List<Named>> featureStates,
                 Optional<Boolean> includeGlobalState,
+                Optional<String> version,
                 Optional<Long> startTimeInMillis,
                 Optional<Long> endTimeInMillis,
                 Optional<JsonNode> metadata) {}
@@ -106,6 +107,7 @@ final class SnapshotJson {
                                     .map(Named::featureName)
                                     .toList(),
                             entry.includeGlobalState,
+                            entry.version,
                             IndexJson.instant(entry.startTimeInMillis),
                             IndexJson.instant(entry.endTimeInMillis),
                             entry.metadata.map(SnapshotJson::texts).orElse(Map.of())))

@@ -12,6 +12,7 @@ public record SnapshotSummary(
         SnapshotInfo.State state,
         List<String> featureStates,
         Optional<Boolean> globalState,
+        Optional<String> version,
         Optional<Instant> start,
         Optional<Instant> end,
         Map<String, String> metadata) {}

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,6 +32,9 @@ public final class CatalogEntry {
 
     /** The day, the index, the policy and a UUID. */
     private static final Pattern NAME_FROM_ILM = Pattern.compile("[0-9]{4}[.][0-9]{2}[.][0-9]{2}-.+-[a-z0-9_-]{22}");
+
+    /** The new version, the digest of the upgrade, and the number of a repeated attempt. */
+    private static final Pattern NAME_BEFORE_UPGRADE = Pattern.compile(".+-before-([0-9.]+)-[0-9a-f]{10}(-[0-9]+)?");
 
     private final SnapshotSummary summary;
     private final Supplier<SnapshotContent> content;
@@ -127,6 +131,12 @@ public final class CatalogEntry {
         return summary.metadata().isEmpty()
                 && !summary.globalState().orElse(true)
                 && NAME_FROM_ILM.matcher(name()).matches();
+    }
+
+    /** The new version, if the operator has taken it before an upgrade of Elasticsearch. */
+    Optional<String> beforeUpgradeTo() {
+        Matcher name = NAME_BEFORE_UPGRADE.matcher(SnapshotMetadata.resourceName(name()));
+        return isOfCluster() && name.matches() ? Optional.of(name.group(1)) : Optional.empty();
     }
 
     /** The global state and the features that it has, in words. */

@@ -37,9 +37,12 @@ final class ClusterBackupRule {
     private final Map<CatalogEntry, Boolean> whole = new HashMap<>();
     private final Map<String, Boolean> sufficient = new HashMap<>();
 
-    /** @param complete the complete snapshots, the newest first */
-    ClusterBackupRule(List<CatalogEntry> complete) {
-        this.complete = complete;
+    /** @param newestFirst the complete snapshots */
+    ClusterBackupRule(List<CatalogEntry> newestFirst) {
+        // The operator saves everything before an upgrade, so that snapshot does not show what the user wants to keep.
+        this.complete = newestFirst.stream()
+                .filter(snapshot -> snapshot.beforeUpgradeTo().isEmpty())
+                .toList();
         List<CatalogEntry> ofAllSeries = CatalogEntry.newestOfEach(
                 complete.stream().filter(snapshot -> snapshot.series().isPresent()));
         this.lastRuns = ofAllSeries.stream()

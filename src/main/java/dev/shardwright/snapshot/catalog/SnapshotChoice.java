@@ -1,9 +1,19 @@
 package dev.shardwright.snapshot.catalog;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The answer of the {@link SnapshotChoiceRule}. */
 public sealed interface SnapshotChoice {
+    /** The snapshot that is taken, or offered first. */
+    default Optional<CatalogEntry> best() {
+        return switch (this) {
+            case Taken taken -> Optional.of(taken.snapshot());
+            case Unclear unclear -> Optional.of(unclear.candidates().getFirst());
+            case NoneFits none -> Optional.empty();
+        };
+    }
+
     /**
      * This snapshot is plainly the best one.
      *

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.ShortList;
@@ -15,6 +16,7 @@ import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.recovery.plan.RecoveryState;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.EarlierVersionRule;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.SnapshotChoice;
 import dev.shardwright.snapshot.catalog.SnapshotChoiceRule;
@@ -40,7 +42,7 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
     }
 
     /** @param resources the Snapshots of the repository */
-    RecoveryPoint of(SnapshotCatalog catalog, LivingData living, List<Snapshot> resources) {
+    RecoveryPoint of(SnapshotCatalog catalog, LivingData living, List<Snapshot> resources, ServerIdentity server) {
         RecoveryPointBuilder point = point().newest(catalog.newestFirst().stream()
                         .filter(CatalogEntry::isComplete)
                         .findFirst()
@@ -58,6 +60,13 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
         SnapshotChoice free =
                 wanted.equals(wanted.newest()) ? choice : SnapshotChoiceRule.choose(catalog, wanted.newest());
         point.kept(Stream.of(choice, free).flatMap(this::needed).distinct().toList());
+        // During an upgrade, the node that has answered can be older than the cluster's own snapshot.
+        Optional<String> tooNew = choice.best()
+                .filter(best -> !best.cluster().equals(Optional.of(clusterUuid)))
+                .flatMap(new EarlierVersionRule(catalog, wanted, server)::refusal);
+        if (tooNew.isPresent()) {
+            return finish(stops(point, tooNew.get(), "Its snapshot is of a later version: raise spec.version, or name a repository with this cluster's own backups in spec.restoreFrom"));
+        }
         return finish(
                 switch (choice) {
                     case SnapshotChoice.NoneFits(var why) -> stops(point, why, CORRECT_SCHEDULE);

@@ -69,7 +69,8 @@ final class RecoveryPointWatch {
             // In this order, an index that is created meanwhile cannot seem to be missing.
             LivingData living =
                     new LivingData(cluster.require(DataApi::listIndices), cluster.ask(DataApi::dataStreams));
-            write(run, report.of(stored(cluster, Registration.name(repository), reader), living, resources));
+            SnapshotCatalog catalog = stored(cluster, Registration.name(repository), reader);
+            write(run, report.of(catalog, living, resources, cluster.ask(DataApi::identity)));
             done = occasion;
             failingSince = Optional.empty();
             notBefore = run.now().plus(PAUSE);

@@ -156,7 +156,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         Optional<RecoveryChoice> choice = recovery.awaited(run.resource()).map(from -> RecoveryChoiceReport.of(
                         catalog(),
                         WantedSnapshot.forRecovery(
-                                from, run.resource().getSpec().readOnly()))
+                                from, run.resource().getSpec().readOnly()),
+                        cluster.ask(api -> api.identity()))
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(recovery.failedAttempts())
                 .observedGeneration(run.resource().getMetadata().getGeneration())

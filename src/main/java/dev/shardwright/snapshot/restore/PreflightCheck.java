@@ -8,6 +8,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.catalog.SnapshotVersionRule;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
@@ -106,8 +107,8 @@ final class PreflightCheck {
         checkState(snapshot, chosen, missing);
         checkContent(snapshot);
         snapshot.version()
-                .flatMap(version -> SnapshotVersionRule.obstacle(version, facts.server(), place.external() != null))
-                .ifPresent(obstacles::add);
+                .flatMap(version -> SnapshotVersionRule.refusal(version, facts.server(), place.external() != null))
+                .ifPresent(why -> obstacles.add(new Obstacle(SnapshotReason.VersionIncompatible, why)));
         Map<String, IndexOrigin> origins = origins(chosen);
         List<String> notes = new ArrayList<>();
         new IndexVersions(facts.server(), facts.features().flatMap(ClusterFeatures::license))

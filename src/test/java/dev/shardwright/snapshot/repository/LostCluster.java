@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.recovery.plan.RecoveryState;
@@ -64,6 +65,11 @@ final class LostCluster {
 
     static RestoreFrom from(String fields) {
         return Serialization.unmarshal("repositoryRef: {name: backups}\n" + fields, RestoreFrom.class);
+    }
+
+    void becomeCopy() {
+        world.resource.setSpec(Serialization.unmarshal(
+                "--- {clusterRef: {name: es}, fs: {location: /snap}, readOnly: true}", SnapshotRepositorySpec.class));
     }
 
     void assertTakes(FakeSnapshot snapshot) {

@@ -6,10 +6,8 @@ import static dev.shardwright.snapshot.repository.LostCluster.NO_CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.RecoveryChoice;
-import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeSnapshot;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +25,24 @@ class RecoveryChoiceTest {
         assertThat(lost.choice("").message()).contains(manual.name, "cache-1");
         assertThat(lost.choice("").alternatives().getFirst()).startsWith(before.name);
         assertThat(lost.choice("before: '" + before.end + "'").snapshot()).isEqualTo(before.name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"* -cache-*, true, 10", "* -cache-*, true, 4000", "*, false, 4000"})
+    void snapshotBeforeAnUpgradeDoesNotDevalueLaterRuns(String patterns, boolean globalState, int hour) {
+        lost.assertTakes(lost.manual("es-before-9.5.3-1a2b3c4d5e", 0, ALL, "orders=490 cache-1=90000"));
+        FakeSnapshot run = lost.run("nightly", hour, patterns, "orders=500");
+        run.globalState = globalState;
+        lost.assertTakes(run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 4000})
+    void snapshotBeforeAnUpgradeDoesNotReplaceLaterRunsOfSomeIndices(int hour) {
+        FakeSnapshot old = lost.manual("es-before-9.5.3-1a2b3c4d5e-2", 0, ALL, "orders=490 cache-1=90000");
+        FakeSnapshot run = lost.run("nightly", hour, "orders", "orders=500");
+        lost.assertAsks("", old, run);
+        assertThat(lost.choice("schedule: nightly").snapshot()).isEqualTo(run.name);
     }
 
     @Test
@@ -139,8 +155,7 @@ class RecoveryChoiceTest {
         FakeSnapshot old = lost.run("daily", 0, ALL, "orders=500");
         lost.assertAsks("schedule: daily", old, lost.run("nightly", 4000, ALL, "orders=500"));
 
-        lost.world.resource.setSpec(Serialization.unmarshal(
-                "--- {clusterRef: {name: es}, fs: {location: /snap}, readOnly: true}", SnapshotRepositorySpec.class));
+        lost.becomeCopy();
         assertThat(lost.choice("schedule: daily").snapshot()).as("for a copy").isEqualTo(old.name);
     }
 
