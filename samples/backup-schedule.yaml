@@ -16,6 +16,12 @@ metadata:
   name: backed-up
 spec:
   version: 9.5.3
+  config:
+    # A search fails if a shard does not answer, and does not return fewer hits. So searches of a red index fail too.
+    search.default_allow_partial_results: false
+  update:
+    # No node gets a new version before the whole cluster is in a snapshot.
+    snapshotBeforeUpgrade: true
   nodePools:
     - name: all
       replicas: 3

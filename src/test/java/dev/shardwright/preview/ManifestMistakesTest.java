@@ -217,11 +217,23 @@ class ManifestMistakesTest {
     }
 
     @Test
+    void partialResultsAreDecidedInConfigOrInAContentOfTheCluster() {
+        String setting = "{search: {default_allow_partial_results: true}}";
+        String content = resource("ClusterContent", "c", OF_SEARCH + "clusterSettings: " + setting);
+
+        assertThat(check(cluster("config: " + setting)).output()).doesNotContain("[PartialSearchResults]");
+        assertThat(check(CLUSTER + content).output()).doesNotContain("[PartialSearchResults]");
+        assertThat(check(CLUSTER.replace("search", "other") + content).output()).contains("[PartialSearchResults]");
+    }
+
+    @Test
     void aClusterForProductionHasNoWarning() {
         String drill = "drill: {schedule: '0 5 * * 0', scratchIndices: {prefix: drill-}}";
 
         CommandRun run = check(cluster(
                         "placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}",
+                        "update: {snapshotBeforeUpgrade: true}",
+                        "config: {search.default_allow_partial_results: false}",
                         "restoreFrom: {repositoryRef: {name: r}}")
                 + REPOSITORY
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *', " + drill));

@@ -1,16 +1,19 @@
 package dev.shardwright.preview.check;
 
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpService;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.RepositoryRef;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.resources.Heap;
 import dev.shardwright.kubernetes.Quantities;
+import dev.shardwright.kubernetes.pods.YmlSettings;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.Resources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -60,12 +63,20 @@ public enum Checklist {
             (cluster, all) -> cluster.getSpec().restoreFrom() == null
                     && !schedules(cluster, all).isEmpty(),
             "spec.restoreFrom: after the loss of its volumes, the cluster would come back empty. Name its repository")),
+    UpgradeWithoutSnapshot(spec(
+            spec -> !Boolean.TRUE.equals(spec.update().snapshotBeforeUpgrade()),
+            "spec.update.snapshotBeforeUpgrade: an upgrade can begin without a snapshot, and cannot be undone. Set it to"
+                    + " true")),
     SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
             : List.of()),
     DeletionWithoutSnapshot((resource, all) -> deletionWithoutSnapshot(resource)),
     DeletionWithoutProof((resource, all) -> deletionWithoutProof(resource)),
+    PartialSearchResults(cluster(
+            Checklist::allowsPartialResultsByDefault,
+            "spec.config: while a node stops, a search can lack hits and still have the status 200. Set"
+                    + " search.default_allow_partial_results: false. Searches of a red index then fail too")),
     NoTls(spec(
             spec -> spec.http().tls().disabled(),
             "spec.http.tls.disabled: passwords and documents are sent without encryption. Remove it")),
@@ -190,6 +201,18 @@ public enum Checklist {
     private static boolean forbidsDisruption(Map<?, ?> annotations) {
         Object value = annotations.get(DO_NOT_DISRUPT);
         return value != null && !value.equals("false");
+    }
+
+    /** The value true is a decision too. */
+    private static boolean allowsPartialResultsByDefault(ElasticCluster cluster, Resources all) {
+        Predicate<Map<String, Object>> decides =
+                settings -> YmlSettings.flatten(settings).containsKey("search.default_allow_partial_results");
+        ClusterRef name = new ClusterRef(cluster.getMetadata().getName());
+        return !decides.test(cluster.getSpec().config())
+                && !cluster.getSpec().nodePools().stream().map(NodePool::config).allMatch(decides)
+                && all.beside(ClusterContent.class, cluster).stream()
+                        .map(ClusterContent::getSpec)
+                        .noneMatch(content -> name.equals(content.clusterRef()) && decides.test(content.clusterSettings()));
     }
 
     private static boolean lacksDrill(ElasticCluster cluster, Resources all) {
