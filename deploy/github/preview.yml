@@ -43,7 +43,7 @@ jobs:
           code=0
           docker run --rm --network none --volume "$PWD:/work:ro" --workdir /work/new \
             --volume "$(command -v kubectl):/usr/local/bin/kubectl:ro" "$IMAGE" \
-            preview "$FOLDER" --against "../old/$FOLDER" --output markdown >preview.md || code=$?
+            preview "$FOLDER" --against "../old/$FOLDER" --no-remote --output markdown >preview.md || code=$?
           [ -s preview.md ] || echo 'There is no preview. The log of the job says why.' >preview.md
           cat preview.md >>"$GITHUB_STEP_SUMMARY"
           echo "code=$code" >>"$GITHUB_OUTPUT"

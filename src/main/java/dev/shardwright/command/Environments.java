@@ -17,8 +17,27 @@ import java.util.stream.StreamSupport;
  * and prod are environments wherever they are in a path. A file with neither in its path belongs to both.
  */
 final class Environments {
-    /** The documents of one file or one build. The folder is relative to what the user has named. */
-    record Source(Path folder, List<JsonNode> documents) {}
+    /**
+     * The documents of one file or one build.
+     *
+     * @param top the folder that the user has named
+     * @param root its name if there are several, or empty
+     * @param folder begins with the root
+     */
+    record Source(Origin origin, Path top, Path root, Path folder, List<JsonNode> documents) {
+        enum Origin {
+            /** A file on the command line, whose place is not known. */
+            NAMED,
+            FILE,
+            BUILD
+        }
+
+        static List<Manifest> manifests(List<Source> sources, String namespace) {
+            return sources.stream()
+                    .flatMap(source -> Manifest.allIn(source.documents(), namespace).stream())
+                    .toList();
+        }
+    }
 
     private final Set<String> names = new HashSet<>();
     private final List<List<Source>> sides;
@@ -51,11 +70,8 @@ final class Environments {
                 .toList();
     }
 
-    List<Manifest> manifests(List<String> environment, List<Source> side) {
-        return side.stream()
-                .filter(source -> environment.containsAll(of(source)))
-                .flatMap(source -> Manifest.allIn(source.documents(), namespace).stream())
-                .toList();
+    List<Source> sources(List<String> environment, List<Source> side) {
+        return side.stream().filter(source -> environment.containsAll(of(source))).toList();
     }
 
     private Stream<ResourceId> ours(Source source) {

@@ -1,96 +1,84 @@
 package dev.shardwright.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.capacity.InvalidInputException;
-import dev.shardwright.convert.text.Documents;
-import dev.shardwright.convert.text.SyntaxException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** The kustomizations in a directory. Only the real program knows what they give. */
 final class Kustomizations {
-    private static final List<String> FILES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Set<Path> components = new HashSet<>();
-    private final Map<Path, List<Path>> includes = new TreeMap<>();
+    private final Map<Path, Kustomization> read = new HashMap<>();
+    private final List<Path> folders;
+    private final List<Path> overlays;
+    private final Set<Path> used = new HashSet<>();
 
-    Kustomizations(Path top, List<Path> files) {
-        files.stream()
-                .flatMap(file -> Stream.iterate(
-                        file.getParent(), folder -> folder != null && folder.startsWith(top), Path::getParent))
-                .distinct()
-                .forEach(folder -> FILES.stream()
-                        .map(folder::resolve)
-                        .filter(Files::isRegularFile)
-                        .forEach(this::read));
-    }
-
-    private void read(Path file) {
-        List<Path> own = new ArrayList<>(List.of(file));
-        includes.put(file.getParent(), own);
-        try {
-            for (JsonNode document :
-                    Documents.parse(TextFile.read(file.toString(), 1).text()).list()) {
-                if (document.path("kind").asText().equals("Component")) {
-                    components.add(file.getParent());
-                }
-                document.propertyStream()
-                        .filter(field -> field.getValue().isArray())
-                        .flatMap(field -> field.getValue().valueStream())
-                        .map(entry -> entry.path("path").asText(entry.asText()))
-                        .filter(name -> name.matches("[^\\p{Cc}:*?\"<>|]+"))
-                        .map(name -> file.resolveSibling(name).normalize())
-                        .filter(path -> !path.equals(file.getParent()))
-                        .forEach(own::add);
-            }
-        } catch (SyntaxException | InvalidInputException e) {
-            // Its build reports the mistake.
-        }
+    Kustomizations(List<Path> folders) {
+        this.folders = folders;
+        overlays = folders.stream()
+                .filter(folder -> !of(folder).isComponent)
+                .filter(folder -> !isIncluded(folder) || (hasBase(folder) && !surrounds(folder.getParent())))
+                .toList();
+        overlays.forEach(overlay -> used.addAll(partsOf(overlay)));
     }
 
     /** The folders that no other one includes, and those between a base and an overlay: prod can be made of staging. */
     List<Path> overlays() {
-        return includes.keySet().stream()
-                .filter(folder -> !components.contains(folder))
-                .filter(folder -> !uses(folder) || (hasBase(folder) && !surrounds(folder.getParent())))
+        return overlays;
+    }
+
+    /** The other folders that can be built, except for parts of one above them. */
+    List<Path> bases() {
+        return folders.stream()
+                .filter(folder -> !overlays.contains(folder) && !of(folder).isComponent && !surrounds(folder.getParent()))
                 .toList();
     }
 
-    private boolean hasBase(Path folder) {
-        return includes.get(folder).stream().anyMatch(path -> Files.isDirectory(path) && !path.startsWith(folder));
-    }
-
-    /** What an overlay is made of, as far as it is in the directory. */
+    /** The local files and folders that an overlay is made of, also outside the directory. */
     List<Path> partsOf(Path overlay) {
         List<Path> parts = new ArrayList<>(List.of(overlay));
         for (int i = 0; i < parts.size(); i++) {
-            parts.addAll(includes.getOrDefault(parts.get(i), List.of()).stream()
-                    .filter(part -> !parts.contains(part))
-                    .toList());
+            parts.addAll(of(parts.get(i)).parts.stream().filter(part -> !parts.contains(part)).toList());
         }
         return parts;
     }
 
+    /** Why the build of an overlay may fetch something. */
+    Optional<String> remotePartOf(Path overlay) {
+        return partsOf(overlay).stream()
+                .flatMap(part -> of(part).remote.stream().map(why -> "the kustomization in " + PreviewInput.shown(part) + " has " + why))
+                .findFirst();
+    }
+
     boolean uses(Path file) {
-        return includes.values().stream().anyMatch(parts -> parts.contains(file));
+        return used.contains(file);
     }
 
     boolean surrounds(Path file) {
-        return includes.keySet().stream().anyMatch(file::startsWith);
+        return folders.stream().anyMatch(file::startsWith);
+    }
+
+    private boolean isIncluded(Path folder) {
+        return folders.stream().anyMatch(other -> !other.equals(folder) && of(other).parts.contains(folder));
+    }
+
+    private boolean hasBase(Path folder) {
+        return of(folder).parts.stream().anyMatch(path -> Files.isDirectory(path) && !path.startsWith(folder));
+    }
+
+    private Kustomization of(Path folder) {
+        return read.computeIfAbsent(folder, Kustomization::new);
     }
 
     /** What kustomize or kubectl prints; empty if neither succeeds. Their errors can quote Secrets, and are not shown. */
@@ -108,7 +96,7 @@ final class Kustomizations {
                     .execute(process::destroyForcibly);
             try (InputStream output = process.getInputStream()) {
                 process.getOutputStream().close();
-                TextFile built = TextFile.read(name, output, ManifestFiles.MOST_MEGABYTES);
+                TextFile built = TextFile.read(name, output, PreviewInput.FILE_MEGABYTES);
                 return process.onExit().join().exitValue() == 0 ? Optional.of(built) : Optional.empty();
             }
         } catch (IOException e) {

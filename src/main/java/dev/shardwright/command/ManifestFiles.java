@@ -25,7 +25,7 @@ final class ManifestFiles {
 
     static final int MOST_MEGABYTES = 10;
     private static final int LONGEST_PROBLEM = 500;
-    private static final Pattern MANIFEST = Pattern.compile("(?i).*[.](ya?ml|json)");
+    static final Pattern MANIFEST = Pattern.compile("(?i).*[.](ya?ml|json)");
     private static final Pattern TEMPLATE = Pattern.compile("^[\\s-]*+([\\w./-]++: ++)?[{][{]");
 
     /** A line up to its value, which can be a secret, and one character more. */
@@ -49,7 +49,7 @@ final class ManifestFiles {
             if (name.equals("-")) {
                 add(TextFile.read("standard input", in, MOST_MEGABYTES));
             } else if (new File(name).isDirectory()) {
-                manifestsIn(name, false).forEach(file -> add(TextFile.read(file, MOST_MEGABYTES)));
+                manifestsIn(name).forEach(file -> add(TextFile.read(file, MOST_MEGABYTES)));
             } else {
                 add(TextFile.read(name, MOST_MEGABYTES));
             }
@@ -89,10 +89,18 @@ final class ManifestFiles {
                 + " what it prints";
     }
 
-    List<String> manifestsIn(String directory, boolean allowsEmpty) {
+    void refuseChart(String directory) {
         if (Files.exists(Path.of(directory, "Chart.yaml"))) {
             throw new InvalidInputException(directory + " is a Helm chart: " + render(command));
         }
+    }
+
+    static InvalidInputException withoutManifests(String directory) {
+        return new InvalidInputException("the directory " + directory + " has no file that ends with .yaml, .yml or .json");
+    }
+
+    private List<String> manifestsIn(String directory) {
+        refuseChart(directory);
         // With the dot, a link to a directory is followed.
         try (Stream<Path> all = Files.walk(Path.of(directory, "."))) {
             List<String> found = all.filter(Files::isRegularFile)
@@ -102,9 +110,8 @@ final class ManifestFiles {
                     .filter(MANIFEST.asMatchPredicate())
                     .sorted()
                     .toList();
-            if (found.isEmpty() && !allowsEmpty) {
-                throw new InvalidInputException(
-                        "the directory " + directory + " has no file that ends with .yaml, .yml or .json");
+            if (found.isEmpty()) {
+                throw withoutManifests(directory);
             }
             return found;
         } catch (IOException | UncheckedIOException e) {

@@ -3,6 +3,7 @@ package dev.shardwright.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.capacity.InvalidInputException;
+import dev.shardwright.command.Environments.Source;
 import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -85,6 +87,9 @@ final class PreviewCommand implements Callable<Integer> {
             description = "builds kustomizations if there is no kustomize; default: kubectl")
     String kubectl = "kubectl";
 
+    @Option(names = "--no-remote", description = "build no kustomization that can fetch an address or run git")
+    boolean refusesRemote;
+
     @Mixin
     KubeconfigOptions kubeconfig = new KubeconfigOptions();
 
@@ -100,8 +105,7 @@ final class PreviewCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
-        // With an old directory, an empty one means that all its resources are deleted.
-        PreviewInput input = new PreviewInput(names, terminal.in(), false, !against.isEmpty(), kubectl);
+        PreviewInput input = read(names, false);
         Preview preview;
         try {
             preview = preview(input);
@@ -138,6 +142,10 @@ final class PreviewCommand implements Callable<Integer> {
         }
     }
 
+    private PreviewInput read(List<String> side, boolean isOld) {
+        return new PreviewInput(side, terminal.in(), isOld, new PreviewInput.Options(!against.isEmpty(), kubectl, refusesRemote));
+    }
+
     private boolean usesCluster() {
         return !offline && against.isEmpty();
     }
@@ -145,13 +153,14 @@ final class PreviewCommand implements Callable<Integer> {
     private Preview preview(PreviewInput input) {
         Optional<PreviewInput> old = against.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PreviewInput(against, terminal.in(), true, true, kubectl));
+                : Optional.of(read(against, true));
         List<ResourceReport> reports = usesCluster() ? withCluster(input) : withFiles(input, old);
-        List<String> skipped = UnreadInput.of(input, old);
+        List<String> skipped = new ArrayList<>(UnreadInput.of(input, old));
+        old.ifPresent(side -> skipped.addAll(changedBases(input, side)));
         // A wrong path must not look like a change that is safe.
         if (reports.isEmpty()
                 && !(usesCluster()
-                        && Manifest.allIn(input.files.documents(), "").stream().anyMatch(Manifest::isSecret))) {
+                        && input.manifests("").stream().anyMatch(Manifest::isSecret))) {
             throw new InvalidInputException(
                     input.skipped.isEmpty()
                             ? "no resource of Shardwright is in "
@@ -161,7 +170,7 @@ final class PreviewCommand implements Callable<Integer> {
         return new Preview(
                 usesCluster() || old.isPresent(),
                 reports,
-                List.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER),
+                Stream.concat(UnreadInput.paths(input).stream(), Stream.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER)).toList(),
                 skipped);
     }
 
@@ -170,25 +179,56 @@ final class PreviewCommand implements Callable<Integer> {
                 Optional.ofNullable(kubeconfig.file),
                 Optional.ofNullable(kubeconfig.context),
                 Optional.ofNullable(namespace))) {
-            return reports(input, Manifest.allIn(input.files.documents(), cluster.defaultNamespace()), cluster);
+            return reports(input, input.manifests(cluster.defaultNamespace()), cluster);
         }
     }
 
     private List<ResourceReport> withFiles(PreviewInput input, Optional<PreviewInput> old) {
         String assumed = Objects.requireNonNullElse(namespace, "");
-        Environments environments = new Environments(
-                List.of(input.sources, old.map(side -> side.sources).orElse(List.of())), assumed);
+        old.ifPresent(side -> {
+            input.addBasesDeployedIn(side);
+            side.addBasesDeployedIn(input);
+        });
+        List<Source> earlier = old.map(side -> side.sources).orElse(List.of());
+        Environments environments = new Environments(List.of(input.sources, earlier), assumed);
+        DeployedPaths paths = new DeployedPaths(input.manifests(""), assumed);
         List<ResourceReport> all = new ArrayList<>();
         for (List<String> environment : environments.all()) {
-            OldFiles baseline = old.map(side ->
-                            OldFiles.of(environments.manifests(environment, side.sources), assumed, Instant.now()))
-                    .orElseGet(() -> OldFiles.none(assumed, Instant.now()));
-            reports(input, environments.manifests(environment, input.sources), baseline)
+            List<Source> before = environments.sources(environment, earlier);
+            List<Source> after = environments.sources(environment, input.sources);
+            paths.addTo(compared(input, before, after), before, after)
                     .forEach(report -> all.add(ResourceReportBuilder.builder(report)
                             .environment(String.join("/", environment))
                             .build()));
         }
         return all;
+    }
+
+    /** The patches of an overlay can hide what happens where its base is deployed itself. */
+    private List<String> changedBases(PreviewInput input, PreviewInput old) {
+        DeployedPaths paths = new DeployedPaths(old.manifests(""), "");
+        List<String> lines = new ArrayList<>();
+        for (Source base : old.bases) {
+            if (base.folder().toString().matches("(.*\\W)?_?bases?(\\W.*)?") && !paths.has(base.folder())) {
+                continue;
+            }
+            List<Source> next = input.bases.stream().filter(other -> other.folder().equals(base.folder())).toList();
+            Preview alone = new Preview(true, compared(input, List.of(base), next), List.of(), List.of());
+            // A base that is not valid without its overlays is not deployed.
+            if (alone.result() == Preview.Result.Disruptive || alone.result() == Preview.Result.Unknown) {
+                lines.add("./" + base.folder() + " is a base, and its own change is not shown to be harmless."
+                        + " If it is deployed itself, preview its folder");
+            }
+        }
+        return lines;
+    }
+
+    private List<ResourceReport> compared(PreviewInput input, List<Source> before, List<Source> after) {
+        String assumed = Objects.requireNonNullElse(namespace, "");
+        OldFiles baseline = against.isEmpty()
+                ? OldFiles.none(assumed, Instant.now())
+                : OldFiles.of(Source.manifests(before, assumed), assumed, Instant.now());
+        return reports(input, Source.manifests(after, assumed), baseline);
     }
 
     private List<ResourceReport> reports(PreviewInput input, List<Manifest> manifests, Baseline baseline) {

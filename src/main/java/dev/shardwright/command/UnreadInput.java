@@ -1,5 +1,7 @@
 package dev.shardwright.command;
 
+import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.files.Deployers;
@@ -12,7 +14,7 @@ final class UnreadInput {
     private UnreadInput() {}
 
     static List<String> of(PreviewInput next, Optional<PreviewInput> old) {
-        List<Manifest> manifests = Manifest.allIn(next.files.documents(), "");
+        List<Manifest> manifests = next.manifests("");
         List<String> lines = new ArrayList<>(
                 onlyIn(next.skipped, old.map(side -> side.skipped).orElse(List.of())));
         for (Manifest manifest : manifests) {
@@ -23,7 +25,7 @@ final class UnreadInput {
             }
         }
         List<Manifest> before =
-                old.map(side -> Manifest.allIn(side.files.documents(), "")).orElse(List.of());
+                old.map(side -> side.manifests("")).orElse(List.of());
         old.ifPresent(side -> {
             lines.addAll(onlyIn(side.skipped, next.skipped));
             if (before.isEmpty()) {
@@ -34,10 +36,18 @@ final class UnreadInput {
         return lines.stream().distinct().toList();
     }
 
+    /** A line with all paths that were not read. It is printed as it is, also in Markdown. */
+    static Optional<String> paths(PreviewInput input) {
+        List<String> paths = input.unread.stream()
+                .map(path -> "`" + ShortText.of(path.toString().replaceAll("[^\\w./ -]", "?"), 80) + "`")
+                .toList();
+        return paths.isEmpty() ? Optional.empty() : Optional.of("paths that were not read: " + ShortList.of(paths, 40));
+    }
+
     private static List<String> onlyIn(List<PreviewInput.Skipped> one, List<PreviewInput.Skipped> other) {
         return one.stream()
-                .filter(skipped -> skipped.content().isEmpty()
-                        || other.stream().noneMatch(twin -> twin.content().equals(skipped.content())))
+                .filter(skipped -> skipped.digest().isEmpty()
+                        || other.stream().noneMatch(twin -> twin.digest().equals(skipped.digest())))
                 .map(PreviewInput.Skipped::why)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.kibana;
 
-import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.elasticsearch.ElasticVersion;
@@ -13,6 +12,8 @@ import dev.shardwright.kibana.resources.Rendering;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Ownership;
+import dev.shardwright.kubernetes.references.Reference.Use;
+import dev.shardwright.kubernetes.references.ReferenceFields;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -61,12 +61,8 @@ record KibanaView(
 
     /** The names of the Secrets that the spec needs. */
     static Set<String> named(Kibana kibana) {
-        KibanaSpec spec = kibana.getSpec();
-        Set<String> names = new TreeSet<>();
+        Set<String> names = ReferenceFields.names(ReferenceFields.in("Kibana", kibana.getSpec()), "Secret", Use.OPERATOR, Use.RESTART);
         names.add(keysSecret(kibana));
-        spec.secureSettings().stream().map(SecureSettingsRef::secretName).forEach(names::add);
-        Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
-
         return names;
     }
 

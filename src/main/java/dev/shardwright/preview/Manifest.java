@@ -3,6 +3,9 @@ package dev.shardwright.preview;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.kubernetes.references.Reference;
+import dev.shardwright.kubernetes.references.Reference.Use;
+import dev.shardwright.kubernetes.references.ReferenceFields;
 import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.Spelling;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -82,6 +85,44 @@ public record Manifest(ResourceId id, ObjectNode json) {
             case "Certificate" -> Optional.of(json.at("/spec/secretName").asText());
             default -> Optional.empty();
         };
+    }
+
+    /** What one of our resources needs: the objects that its spec names, and its Namespace. */
+    public List<Reference> references() {
+        List<Reference> all = new ArrayList<>(ReferenceFields.in(id.kind(), json.path("spec")));
+        all.add(new Reference("metadata.namespace", "Namespace", "", id.namespace(), List.of(), Use.OPERATOR));
+        all.removeIf(reference -> reference.name().isEmpty());
+        return all;
+    }
+
+    /** The objects of other products that can be, or create, what one of its references names. */
+    public List<Manifest> targets(Reference reference, List<Manifest> objects) {
+        boolean isAnywhere = id.namespace().isEmpty() || reference.kind().matches("Namespace|(?!Secret)\\w+Class");
+        return objects.stream()
+                .filter(other -> isAnywhere || List.of("", id.namespace()).contains(other.id.namespace()))
+                .filter(other -> other.mayProvide(reference) && Kinds.type(other.id.kind()).isEmpty())
+                .toList();
+    }
+
+    public boolean names(Manifest other) {
+        return references().stream().anyMatch(reference -> !targets(reference, List.of(other)).isEmpty());
+    }
+
+    /** Many operators create a Secret that has the name of their resource, or one in its spec. */
+    private boolean mayProvide(Reference reference) {
+        return nameAs(reference.kind())
+                .map(reference.name()::equals)
+                .orElseGet(() -> reference.kind().equals("Secret")
+                        && id.kind().contains("Secret")
+                        && json.toString().contains('"' + reference.name() + '"'));
+    }
+
+    /** The name of the object of this kind that it is, or creates. */
+    public Optional<String> nameAs(String kind) {
+        if (kind.equals("Secret")) {
+            return secretName();
+        }
+        return kind.equals(id.kind()) ? Optional.of(id.name()) : Optional.empty();
     }
 
     /** The objects of other products that are on only one of two sides in this form. */

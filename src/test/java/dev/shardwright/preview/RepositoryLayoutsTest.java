@@ -5,16 +5,21 @@ import static dev.shardwright.preview.PreviewFiles.cluster;
 import static dev.shardwright.preview.PreviewFiles.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.command.CommandRun;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Folders as teams have them for Flux and Argo CD. The real kubectl builds the kustomizations. */
 class RepositoryLayoutsTest {
@@ -146,9 +151,216 @@ class RepositoryLayoutsTest {
         assertThat(preview(exitCode)).contains(exitCode == 0 ? "Nothing restarts" : "can change or remove");
     }
 
-    private String preview(int exitCode) {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Kustomization  | path: ./clusters/eu                            | us/search.yaml   | 3
+            Kustomization  | path: ./eu/                                    | search.yaml      | 3
+            Kustomization  | path: ./eu                                     | eu/es/other.yaml | 0
+            Kustomization  | path: ./                                       | us/search.yaml   | 0
+            Application    | source: {path: eu}                             | eu/es/other.yaml | 3
+            Application    | source: {path: eu, directory: {recurse: true}} | eu/es/other.yaml | 0
+            ApplicationSet | generators: [{git: {directories: [{path: a/*}]}}] | us/search.yaml | 3
+            """)
+    void aClusterMoves(String kind, String spec, String to, int exitCode) throws IOException {
+        both("deploy.yaml", "{kind: " + kind + ", metadata: {name: eu}, spec: {" + spec + "}}");
+        write("old/eu/search.yaml", CLUSTER);
+        write("new/" + to, CLUSTER);
+        preview(exitCode);
+    }
+
+    @Test
+    void aClusterMovesToTheFolderOfAnother() throws IOException {
+        both("us/logs.yaml", CLUSTER.replace("search", "logs"));
+        write("old/eu/search.yaml", CLUSTER);
+        write("new/us/search.yaml", CLUSTER);
+        assertThat(preview(3)).contains("ElasticCluster search leaves ./eu");
+    }
+
+    @Test
+    void aClusterMovesToAnotherNamedFolder() throws IOException {
+        both("eu/README.md", "");
+        both("us/README.md", "");
+        write("old/eu/search.yaml", CLUSTER);
+        write("new/us/search.yaml", CLUSTER);
         CommandRun run = CommandRun.of(
+                "preview", folder + "/new/eu", folder + "/new/us", "--against", folder + "/old/eu", "--against", folder + "/old/us");
+        assertThat(run.output()).contains("ElasticCluster search leaves ./eu");
+    }
+
+    @Test
+    void aSecretMovesAwayFromItsCluster() throws IOException {
+        both("flux.yaml", "{kind: Kustomization, metadata: {name: eu}, spec: {path: eu}}");
+        both("eu/search.yaml", cluster("secureSettings: [{secretName: s}]"));
+        write("old/eu/s.yaml", secret("s", "a.b: c"));
+        write("new/us/s.yaml", secret("s", "a.b: c"));
+        assertThat(preview(3)).contains("Secret s leaves ./eu");
+    }
+
+    @Test
+    void aFolderIsNoLongerIncluded() throws IOException {
+        both("es/search.yaml", CLUSTER);
+        both("es/kustomization.yaml", "resources: [search.yaml]");
+        both("s.yaml", secret("s", "a: b"));
+        write("old/kustomization.yaml", "resources: [s.yaml, es]");
+        write("new/kustomization.yaml", "resources: [s.yaml]");
+        assertThat(preview(3)).contains("ElasticCluster search leaves");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prod/c.yaml", "a/b/c.yaml", "prod.yaml", ".prod/c.yaml"})
+    void oneOfTwoEqualManifestsLeaves(String twin) throws IOException {
+        both("c.yaml", CLUSTER);
+        write("old/" + twin, CLUSTER);
+        preview(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"prod, namespace: prod, 3, 3", "prod, '', 3, 3", "prod, '', 7, 0", "base, '', 3, 0"})
+    void anOverlayHidesTheChangeOfItsBase(String base, String field, int replicas, int exitCode) throws IOException {
+        both(base + "/kustomization.yaml", "resources: [search.yaml]\n" + field);
+        both(
+                "staging/kustomization.yaml",
+                "resources: [../" + base + "]\n"
+                        + "patches: [{target: {kind: ElasticCluster}, patch: '- {op: replace, path: /spec/nodePools/1/replicas, value: 2}'}]");
+        write("old/" + base + "/search.yaml", CLUSTER);
+        write("new/" + base + "/search.yaml", CLUSTER.replace("replicas: 5", "replicas: " + replicas));
+        assertThat(preview(exitCode)).contains(exitCode == 0 ? "unchanged" : "./prod is a base");
+    }
+
+    @Test
+    void anOverlayThatBecomesABaseIsNotDeleted() throws IOException {
+        both("prod/search.yaml", CLUSTER);
+        both("prod/kustomization.yaml", "resources: [search.yaml]");
+        write("new/staging/kustomization.yaml", "resources: [../prod]\nnamespace: staging");
+        preview(0);
+    }
+
+    @Test
+    void linksAreNamed() throws IOException {
+        both("logs.yaml", CLUSTER.replace("search", "logs"));
+        for (String side : List.of("old", "new")) {
+            write(side + "-shared/search.yaml", CLUSTER);
+            Files.createSymbolicLink(folder.resolve(side + "/linked"), Path.of("../" + side + "-shared"));
+            Files.createSymbolicLink(folder.resolve(side + "/loop"), Path.of(".."));
+        }
+        assertThat(preview(0)).contains("linked", "loop");
+        write("new-shared/search.yaml", CLUSTER.replace("replicas: 5", "replicas: 1"));
+        Files.createSymbolicLink(folder.resolve("new/broken"), Path.of("nothing"));
+        assertThat(preview(3)).contains("new/linked", "new/broken");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ".prod/c.yaml, kind: ElasticCluster, 3",
+        "c.yaml.tmpl, kind: ElasticCluster, 3",
+        "sizes.libsonnet, 5, 3",
+        ".sourceignore, search.yaml, 3",
+        "chart/templates/_names.tpl, a, 3",
+        "app/claim.yaml, kind: PersistentVolumeClaim, 3",
+        "README.md, kind: ElasticCluster, 0",
+        "chart/README.md, a, 0",
+        ".github/preview.yml, image: shardwright, 0"
+    })
+    void aPathThatIsNotReadChanges(String path, String text, int exitCode) throws IOException {
+        both("search.yaml", CLUSTER);
+        both("chart/Chart.yaml", "name: shop");
+        both("app/kustomization.yaml", "configMapGenerator: [{name: a}]");
+        both(path, text);
+        String name = Path.of(path).getName(0).toString();
+        assertThat(preview(0)).contains(name);
+        write("new/" + path, text + "\nmore: 1");
+        assertThat(preview(exitCode)).contains(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ConfigMap, 3, true", "ConfigMap, 1, false", "Secret, 3, false", "Dashboard, 3, false"})
+    void otherProductsDoNotUseUpTheLimit(String kind, int folders, boolean isBuilt) throws IOException {
+        StringBuilder large = new StringBuilder();
+        for (int i = 0; i < 111 / folders; i++) {
+            large.append("---\napiVersion: v1\nkind: %s\nmetadata: {name: m%d}\ndata:\n  a: |\n".formatted(kind, i))
+                    .append(("    " + "x".repeat(95) + "\n").repeat(1000));
+        }
+        for (int i = 0; i < folders; i++) {
+            write("old/" + i + "/all.yaml", CLUSTER);
+            write("new/" + i + "/all.yaml", large + "---\n" + CLUSTER);
+            if (isBuilt) {
+                both(i + "/kustomization.yaml", "resources: [all.yaml]");
+            }
+        }
+        preview(0);
+    }
+
+    @Test
+    void ourResourcesHaveALimitAndKeepTheirLines() throws IOException {
+        both("search.yaml", secret("s", "a: b") + "---\n" + cluster("typo: 1"));
+        assertThat(preview(2)).contains("search.yaml:24");
+        write("new/search.yaml", CLUSTER + "# comment\n".repeat(1_000_000));
+        assertThat(preview(2)).contains("larger than 10 MB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "resources: ['URL']",
+                "Resources: ['URL']",
+                "resources: [../nested]",
+                "resources: [link]",
+                "components: ['URL/team/repo.git']",
+                "crds: ['URL']",
+                "openapi: {path: 'URL'}",
+                "patches: [{path: 'URL'}]",
+                "replacements: [{path: 'URL'}]",
+                "configMapGenerator: [{name: a, files: ['key=URL']}]",
+                "secretGenerator: [{name: a, envs: ['URL']}]",
+                "transformers: [plugin.yaml]",
+                "transformers: [../plugins]",
+                "transformers: [\"PLUGIN\"]"
+            })
+    void remoteReferencesCanBeRefused(String field) throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            requests.incrementAndGet();
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/a";
+            String plugin = "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: p}, path: '" + url + "'}";
+            both("search.yaml", CLUSTER);
+            write("new/app/kustomization.yaml", "resources: [../../outside]");
+            write("outside/kustomization.yaml", field.replace("URL", url).replace("PLUGIN", plugin));
+            write("outside/plugin.yaml", plugin);
+            write("plugins/plugin.yaml", plugin);
+            write("plugins/kustomization.yaml", "resources: [plugin.yaml]");
+            write("nested/kustomization.yaml", "resources: ['" + url + "']");
+            Files.createSymbolicLink(folder.resolve("outside/link"), Path.of("../nested"));
+
+            assertThat(preview(3, "--no-remote")).contains("--no-remote").doesNotContain(url);
+            assertThat(requests).hasValue(0);
+            preview(3);
+            assertThat(requests).hasPositiveValue();
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void anAddressInAValueIsNoRemoteReference() throws IOException {
+        both("search.yaml", CLUSTER);
+        both("kustomization.yaml", """
+                resources: [search.yaml]
+                commonAnnotations: {path: 'https://example.invalid/a'}
+                configMapGenerator: [{name: a, literals: ['url=https://example.invalid/a']}]
+                """);
+        preview(0, "--no-remote");
+    }
+
+    private String preview(int exitCode, String... options) {
+        Stream<String> usual = Stream.of(
                 "preview", folder + "/new", "--against", folder + "/old", "--no-checklist", "--kubectl", kubectl);
+        CommandRun run = CommandRun.of(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
         assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
         return run.output() + run.errors();
     }

@@ -28,8 +28,10 @@ import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.errors.ApiErrors;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import dev.shardwright.kubernetes.errors.Rejection;
-import dev.shardwright.kubernetes.pods.PodReferences;
 import dev.shardwright.kubernetes.pods.QuotaUsage.Replacement;
+import dev.shardwright.kubernetes.references.Reference;
+import dev.shardwright.kubernetes.references.Reference.Use;
+import dev.shardwright.kubernetes.references.ReferenceFields;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -50,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -346,11 +349,12 @@ final class TrialRunner {
 
     /** Changes with each Secret and ConfigMap of a pod. The operator's file realm changes with each user, and is left out. */
     private String inputs(Pod node) {
-        PodReferences references = PodReferences.of(node.getSpec());
-        references.secrets().remove(Names.fileRealm(cluster.getMetadata().getName()));
+        List<Reference> references = ReferenceFields.in("Pod", node.getSpec());
+        Set<String> secrets = ReferenceFields.names(references, "Secret", Use.POD);
+        secrets.remove(Names.fileRealm(cluster.getMetadata().getName()));
         List<String> versions = new ArrayList<>();
-        references.secrets().forEach(name -> versions.add(version(Secret.class, new Secret(), name)));
-        references.configMaps().forEach(name -> versions.add(version(ConfigMap.class, new ConfigMap(), name)));
+        secrets.forEach(name -> versions.add(version(Secret.class, new Secret(), name)));
+        ReferenceFields.names(references, "ConfigMap", Use.POD).forEach(name -> versions.add(version(ConfigMap.class, new ConfigMap(), name)));
         return Digest.shortOf(versions);
     }
 

@@ -1,24 +1,20 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.api.CaRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.SecretRef;
 import dev.shardwright.kubernetes.cache.NamedObjects;
+import dev.shardwright.kubernetes.references.Reference.Use;
+import dev.shardwright.kubernetes.references.ReferenceFields;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The Secrets in the specs of clusters, and the ConfigMaps with certificate authorities. */
 public final class UserSecrets implements AutoCloseable {
@@ -52,7 +48,7 @@ public final class UserSecrets implements AutoCloseable {
 
     /** The ConfigMaps in the spec, by name; empty if a ConfigMap does not exist. */
     public Map<String, Optional<ConfigMap>> configMaps(ElasticCluster cluster) {
-        return configMaps.of(ResourceID.fromResource(cluster), authorities(cluster.getSpec(), CaRef::configMapName));
+        return configMaps.of(ResourceID.fromResource(cluster), watched(cluster.getSpec(), "ConfigMap"));
     }
 
     /** Stops the watches for a cluster. */
@@ -69,22 +65,10 @@ public final class UserSecrets implements AutoCloseable {
 
     /** The names of the Secrets in a spec. */
     public static Set<String> names(ElasticClusterSpec spec) {
-        Set<String> names = new TreeSet<>();
-        Stream.of(spec.auth().users(), spec.auth().roles(), spec.auth().userFiles())
-                .forEach(refs -> refs.stream().map(SecretRef::secretName).forEach(names::add));
-        Optional.ofNullable(spec.auth().elasticUser()).ifPresent(ref -> names.add(ref.secretName()));
-        spec.secureSettings().forEach(ref -> names.add(ref.secretName()));
-        Optional.ofNullable(spec.http().tls().secretName()).ifPresent(names::add);
-        Optional.ofNullable(spec.certificates().authoritySecretName()).ifPresent(names::add);
-        names.addAll(authorities(spec, CaRef::secretName));
-        names.addAll(spec.http().tls().trustSecrets());
-        return names;
+        return watched(spec, "Secret");
     }
 
-    private static Set<String> authorities(ElasticClusterSpec spec, Function<CaRef, String> name) {
-        return Stream.concat(spec.transport().trustedCAs().stream(), spec.http().tls().clientCAs().stream())
-                .map(name)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toSet());
+    private static Set<String> watched(ElasticClusterSpec spec, String kind) {
+        return ReferenceFields.names(ReferenceFields.in("ElasticCluster", spec), kind, Use.OPERATOR, Use.RESTART);
     }
 }

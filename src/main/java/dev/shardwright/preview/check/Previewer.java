@@ -2,6 +2,7 @@ package dev.shardwright.preview.check;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.kubernetes.errors.Unreadable;
+import dev.shardwright.kubernetes.references.Reference;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
@@ -62,7 +63,7 @@ public final class Previewer {
                 all, id -> reports.containsKey(id) && reports.get(id).change() == Change.NEW);
         for (Manifest manifest : valid) {
             if (manifest.isOurs()) {
-                reports.put(manifest.id(), completed(reports.get(manifest.id()), resources));
+                reports.put(manifest.id(), completed(withReferences(manifest, resources), resources));
             }
         }
         return List.copyOf(reports.values());
@@ -137,32 +138,34 @@ public final class Previewer {
         HasMetadata resource = resources.get(report.id()).orElseThrow();
         boolean exists = report.nodes() > 0 || report.change() == Change.CHANGED || report.change() == Change.UNCHANGED;
         List<PreviewFinding> problems = new SpecChecks(resources).problems(resource, exists);
-        List<PreviewFinding> warnings = new ArrayList<>();
-        List<String> unchecked = new ArrayList<>();
-        References.resources(resource).forEach((field, id) -> {
-            boolean reported = id.kind().equals("ElasticCluster")
-                    && report.warnings().stream()
-                            .anyMatch(warning -> warning.reason().equals(ConnectionReason.ClusterMissing.name()));
-            if (resources.get(id).isEmpty() && !refused.contains(id) && !reported) {
-                missing(field, id, warnings, unchecked);
-            }
-        });
-        if (withChecklist && report.problems().isEmpty()) {
-            warnings.addAll(Checklist.warnings(resource, resources));
-        }
+        List<PreviewFinding> warnings =
+                withChecklist && report.problems().isEmpty() ? Checklist.warnings(resource, resources) : List.of();
         return ResourceReportBuilder.builder(report)
                 .problems(both(report.problems(), problems))
                 .warnings(both(report.warnings(), warnings))
-                .unchecked(both(report.unchecked(), unchecked))
                 .build();
     }
 
+    private ResourceReport withReferences(Manifest manifest, Resources resources) {
+        ResourceReport report = reports.get(manifest.id());
+        for (Reference reference : manifest.references()) {
+            ResourceId id = new ResourceId(reference.kind(), reference.namespaceOr(manifest.id().namespace()), reference.name());
+            boolean reported = id.kind().equals("ElasticCluster")
+                    && report.warnings().stream()
+                            .anyMatch(warning -> warning.reason().equals(ConnectionReason.ClusterMissing.name()));
+            if (Kinds.type(id.kind()).isPresent() && resources.get(id).isEmpty() && !refused.contains(id) && !reported) {
+                report = missing(report, reference.field(), id);
+            }
+        }
+        return report;
+    }
+
     /** Adds a line for a resource that a spec names, and that will not exist or is not known. */
-    private void missing(String field, ResourceId id, List<PreviewFinding> warnings, List<String> unchecked) {
-        String named = id.kind() + " " + id.name();
+    private ResourceReport missing(ResourceReport report, String field, ResourceId id) {
+        String named = field + ": " + id.kind() + " " + id.name();
+        String effect = field + ": what happens without " + id.kind() + " " + id.name();
         if (reports.containsKey(id)) {
-            warnings.add(new PreviewFinding("ReferenceMissing", field + ": " + named + " is deleted by this change"));
-            return;
+            return warned(report, named + " is deleted by this change").notJudging(effect);
         }
         Optional<List<Manifest>> existing = baseline.existing(id.kind(), id.namespace());
         List<String> names = Stream.concat(
@@ -173,15 +176,23 @@ public final class Previewer {
                 .map(ResourceId::name)
                 .toList();
         if (names.contains(id.name())) {
-            return;
+            return report;
+        }
+        // Most Snapshots come from schedules, and are in no file.
+        if (existing.isEmpty() && (names.isEmpty() || id.kind().equals("Snapshot"))) {
+            return ResourceReportBuilder.builder(report)
+                    .unchecked(both(report.unchecked(), List.of(named + " is not in the files")))
+                    .build();
         }
         Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
-        if (existing.isPresent() || advice.isPresent()) {
-            warnings.add(new PreviewFinding(
-                    "ReferenceMissing", field + ": " + named + " was not found" + advice.orElse("")));
-        } else {
-            unchecked.add(field + ": " + named + " is not in the files");
-        }
+        boolean isEdited = report.change() == Change.NEW || report.change() == Change.CHANGED;
+        return warned(isEdited ? report.notJudging(effect) : report, named + " was not found" + advice.orElse(""));
+    }
+
+    private static ResourceReport warned(ResourceReport report, String message) {
+        return ResourceReportBuilder.builder(report)
+                .warnings(both(report.warnings(), List.of(new PreviewFinding("ReferenceMissing", message))))
+                .build();
     }
 
     private static <T> List<T> both(List<T> first, List<T> second) {

@@ -2,6 +2,7 @@ package dev.shardwright.preview.check;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
@@ -28,9 +29,12 @@ import dev.shardwright.snapshot.restore.RestoreSpecCheck;
 import dev.shardwright.snapshot.schedule.ScheduleSpecCheck;
 import dev.shardwright.user.UserSpecCheck;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Asks the code of each kind for the problems of a spec. The baseline does that for the pods of an ElasticCluster and of a
@@ -45,7 +49,7 @@ record SpecChecks(Resources resources) {
             KibanaSpecCheck.ofNewKeys(kibana, resources.beside(Kibana.class, kibana))
                     .ifPresent(problems::add);
         }
-        References.clusters(resource).forEach((field, cluster) -> {
+        clusters(resource).forEach((field, cluster) -> {
             if (cluster.external() != null) {
                 ExternalCluster.problem(cluster.external())
                         .ifPresent(
@@ -53,6 +57,18 @@ record SpecChecks(Resources resources) {
             }
         });
         return problems.stream().map(PreviewFinding::of).toList();
+    }
+
+    /** The parts of a spec that can have the address of an external cluster, by their field. */
+    private static Map<String, HasCluster> clusters(HasMetadata resource) {
+        return switch (resource) {
+            case CustomResource<?, ?> own when own.getSpec() instanceof HasCluster spec -> Map.of("spec", spec);
+            case Migration migration ->
+                new TreeMap<>(Map.of("spec.source", migration.getSpec().source(), "spec.target", migration.getSpec().target()));
+            case Restore restore when restore.getSpec().compareWith() != null ->
+                Map.of("spec.compareWith", restore.getSpec().compareWith());
+            default -> Map.of();
+        };
     }
 
     private List<SpecProblem> ofKind(HasMetadata resource) {

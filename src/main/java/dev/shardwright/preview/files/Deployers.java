@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.schema.Kinds;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -33,6 +35,21 @@ public record Deployers(List<Manifest> before, List<Manifest> after) {
                                 ? " can change or remove resources of Shardwright: preview what is deployed with it"
                                 : " is removed, which can delete all that was deployed with it"))
                 .toList();
+    }
+
+    public static boolean isOne(Manifest object) {
+        return KINDS.contains(object.id().kind()) || isKustomization(object);
+    }
+
+    /** The paths that these objects deploy, each with whether its subfolders are included. */
+    public static Map<String, Boolean> paths(List<Manifest> objects) {
+        Map<String, Boolean> paths = new HashMap<>();
+        for (Manifest deployer : objects.stream().filter(Deployers::deploysPath).toList()) {
+            boolean recurses = deployer.id().kind().equals("Kustomization")
+                    || deployer.json().findPath("recurse").asBoolean();
+            deployer.json().findValuesAsText("path").forEach(path -> paths.merge(path, recurses, Boolean::logicalAnd));
+        }
+        return paths;
     }
 
     private static List<Manifest> withoutTimes(List<Manifest> manifests) {

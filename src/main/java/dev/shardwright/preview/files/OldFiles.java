@@ -105,7 +105,7 @@ public final class OldFiles implements Baseline {
                                     CrdCheck.stored(manifest.json()).path("spec"))
                             .addTo(report);
                 }
-                reports.add(ours.containsKey(manifest.id()) ? others.addTo(report, manifest) : report);
+                reports.add(ofOthers == Change.NEW ? others.addTo(report, manifest) : report);
             }
         }
         for (ResourceId id : ours.keySet()) {

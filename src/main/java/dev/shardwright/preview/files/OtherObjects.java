@@ -1,19 +1,20 @@
 package dev.shardwright.preview.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.shardwright.kubernetes.references.Reference;
+import dev.shardwright.kubernetes.references.Reference.Use;
 import dev.shardwright.preview.Loss;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.ManifestSecret;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.schema.Spelling;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** What changed objects of other products do to our resources. */
+/** What changed objects of other products do to the resources that name them. */
 final class OtherObjects {
     private final List<Manifest> before;
     private final List<Manifest> after;
@@ -25,70 +26,70 @@ final class OtherObjects {
         this.changed = Manifest.changedOthers(before, after);
     }
 
-    ResourceReport addTo(ResourceReport plain, Manifest manifest) {
+    ResourceReport addTo(ResourceReport plain, Manifest user) {
         ResourceReport report = plain;
-        JsonNode spec = manifest.json().path("spec");
-        Set<String> variables = Placeholders.in(manifest.json());
-        for (Manifest other : changed) {
-            if (isDeletedNamespace(other, manifest.id().namespace())) {
-                report = manifest.id().kind().equals("ElasticCluster")
-                        ? ResourceReportBuilder.builder(report)
-                                .notes(List.of())
-                                .build()
-                                .losing(List.of(
-                                        new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims")))
-                        : report.unknown("what is lost when its Namespace is deleted");
-            } else if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
-                report = report.unknown("the values of its placeholders: " + other.id() + " has changed");
-            } else if (mayProvide(other, manifest, spec.path("auth"))
-                    && before.stream().anyMatch(old -> old.id().equals(other.id()))) {
-                report = report.losing(List.of(new Loss(
-                        Loss.Of.access, "spec.auth: " + other.id() + " is changed or removed, so logins can end")));
-            } else if (mayProvide(other, manifest, ofPods(manifest)) && !isCompared(other, manifest)) {
-                report = report.unknown(
-                        "whether pods restart: they do if the changed " + other.id() + " gives them other values");
+        for (Reference reference : user.references()) {
+            List<Manifest> old = user.targets(reference, before);
+            List<Manifest> next = user.targets(reference, after);
+            if (old.isEmpty() && next.isEmpty() && plain.change() != Change.UNCHANGED) {
+                report = misspelled(report, reference);
+            } else if (!old.isEmpty() && next.isEmpty()) {
+                report = removed(report, reference, old.getFirst().id());
+            } else if (plain.change() != Change.NEW && !user.targets(reference, changed).isEmpty()) {
+                report = edited(report, reference, old, next, user);
             }
         }
-        return ResourceReportBuilder.builder(report)
-                .losses(report.losses().stream().distinct().toList())
-                .unchecked(report.unchecked().stream().distinct().toList())
-                .build();
+        Set<String> variables = plain.change() == Change.NEW ? Set.of() : Placeholders.in(user.json());
+        for (Manifest other : changed) {
+            if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
+                return report.unknown("the values of its placeholders: " + other.id() + " has changed");
+            }
+            if (user.id().namespace().isEmpty()
+                    && other.id().kind().equals("Namespace")
+                    && after.stream().noneMatch(kept -> kept.id().equals(other.id()))) {
+                return report.notJudging("it names no namespace, and " + other.id() + " leaves the files");
+            }
+        }
+        return report;
     }
 
-    private boolean isDeletedNamespace(Manifest other, String namespace) {
-        return other.id().kind().equals("Namespace")
-                && (namespace.isEmpty() || other.id().name().equals(namespace))
-                && after.stream().noneMatch(kept -> kept.id().equals(other.id()));
+    private ResourceReport misspelled(ResourceReport report, Reference reference) {
+        List<String> added = changed.stream()
+                .filter(other -> before.stream().noneMatch(old -> old.id().equals(other.id())))
+                .flatMap(other -> other.nameAs(reference.kind()).stream())
+                .toList();
+        return Spelling.closest(reference.name(), added)
+                .map(name -> report.notJudging("%s: %s %s is not in the files of its namespace. Did you mean %s?"
+                        .formatted(reference.field(), reference.kind(), reference.name(), name)))
+                .orElse(report);
     }
 
-    /** The part of a spec whose Secrets can restart pods. */
-    private static JsonNode ofPods(Manifest manifest) {
-        return switch (manifest.id().kind()) {
-            case "ElasticCluster" -> manifest.json().at("/spec/secureSettings");
-            case "Kibana", "SnapshotRepository" -> manifest.json().path("spec");
-            default -> MissingNode.getInstance();
-        };
+    private static ResourceReport removed(ResourceReport report, Reference reference, ResourceId target) {
+        String what = reference.field() + ": " + target + " leaves the files";
+        if (target.kind().equals("Namespace") && report.id().kind().equals("ElasticCluster")) {
+            return ResourceReportBuilder.builder(report)
+                    .notes(List.of())
+                    .build()
+                    .losing(List.of(new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims")));
+        }
+        if (target.kind().equals("PersistentVolumeClaim")) {
+            return report.losing(List.of(new Loss(Loss.Of.volumes, what + ", and is deleted with its last pod")));
+        }
+        return report.change() == Change.DELETED && !target.kind().equals("Namespace") ? report : report.notJudging(what);
     }
 
-    /** Many operators create a Secret that has the name of their resource, or one in its spec. */
-    private static boolean mayProvide(Manifest other, Manifest user, JsonNode part) {
-        String namespace = other.id().namespace();
-        boolean isNear = namespace.isEmpty()
-                || user.id().namespace().isEmpty()
-                || namespace.equals(user.id().namespace());
-        return isNear
-                && secretNames(part).anyMatch(name -> other.secretName()
-                        .map(name::equals)
-                        .orElseGet(() -> other.id().kind().contains("Secret")
-                                && other.json().toString().contains('"' + name + '"')));
-    }
-
-    private static Stream<String> secretNames(JsonNode part) {
-        return Stream.concat(
-                part.propertyStream()
-                        .filter(field -> field.getKey().matches("secretName|.*SecretName"))
-                        .map(field -> field.getValue().asText()),
-                part.valueStream().flatMap(OtherObjects::secretNames));
+    private ResourceReport edited(
+            ResourceReport report, Reference reference, List<Manifest> old, List<Manifest> next, Manifest user) {
+        UsedContent was = new UsedContent(old, reference);
+        UsedContent is = new UsedContent(next, reference);
+        ResourceId target = next.getFirst().id();
+        boolean restarts = reference.use() == Use.RESTART;
+        if (restarts && !is.equalsThatOf(was) && !(next.size() == 1 && isCompared(next.getFirst(), user))) {
+            return report.unknown("whether pods restart: they do if the changed " + target + " gives them other values");
+        }
+        return (restarts ? is.hasKeysOf(was) : is.keeps(was))
+                ? report
+                : report.notJudging(reference.field() + ": " + target + " loses a key, or gets another value");
     }
 
     /** Whether the plan for the pods has seen the values of a Secret. */
@@ -100,11 +101,7 @@ final class OtherObjects {
         return secret.isSecret()
                 && ManifestSecret.read(secret).isPresent()
                 && secret.id().namespace().equals(user.id().namespace())
-                && after.stream()
-                                .filter(other -> other.id().equals(secret.id()))
-                                .count()
-                        <= 1
-                && (!user.id().kind().equals("SnapshotRepository")
+                && (Set.of("ElasticCluster", "Kibana").contains(user.id().kind())
                         || after.stream().anyMatch(other -> other.id().equals(cluster)));
     }
 }

@@ -1,14 +1,13 @@
 package dev.shardwright.preview.live;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.kubernetes.references.Reference;
+import dev.shardwright.kubernetes.references.Reference.Use;
+import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
-import dev.shardwright.preview.schema.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,39 +22,17 @@ final class References {
     }
 
     static void check(DryRun run, LiveNamespace namespace) {
-        run.after().ifPresent(resource -> {
-            ObjectNode spec = resource.withObjectProperty("spec").deepCopy();
-            if (run.is(ElasticUser.class)) {
-                spec.remove("secretName"); // the operator creates this one
-            }
-            new References(namespace, run.findings())
-                    .visit(
-                            "spec",
-                            spec,
-                            Kinds.schema(Kinds.type(run.id().kind()).orElseThrow())
-                                    .at("/properties/spec"));
-        });
+        References check = new References(namespace, run.findings());
+        run.after().ifPresent(resource -> Manifest.of(resource, namespace.name()).references().forEach(check::visit));
     }
 
-    /** Follows the schema, because free-form parts such as the body of a pipeline can have any field. */
-    private void visit(String path, JsonNode value, JsonNode schema) {
-        if (value.isArray()) {
-            value.forEach(item -> visit(path, item, schema.path("items")));
+    private void visit(Reference reference) {
+        if (reference.kind().equals("Secret") && reference.use() != Use.POD) {
+            secret(reference.field(), reference.name());
+        } else if (reference.kind().equals("ElasticCluster")
+                && reference.namespaceOr(namespace.name()).equals(namespace.name())) {
+            cluster(reference.field(), reference.name());
         }
-        value.forEachEntry((field, part) -> {
-            JsonNode described = schema.path("properties").path(field);
-            if (described.isMissingNode()) {
-                return;
-            }
-            if (field.equals("secretName") || field.endsWith("SecretName")) {
-                secret(path + "." + field, part.asText());
-            } else if (field.equals("clusterRef")
-                    && part.path("namespace").asText(namespace.name()).equals(namespace.name())) {
-                cluster(path + "." + field, part.path("name").asText());
-            } else {
-                visit(path + "." + field, part, described);
-            }
-        });
     }
 
     private void secret(String field, String name) {

@@ -1,0 +1,81 @@
+package dev.shardwright.preview.files;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.kubernetes.references.Reference;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.ManifestSecret;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The values that reach a resource from the objects behind one of its references. */
+final class UsedContent {
+    /** Labels of the operator, and the annotations of a ServiceAccount with its cloud identity, do have an effect. */
+    private static final Pattern WITHOUT_EFFECT = Pattern.compile(
+            "(?!ServiceAccount/metadata/annotations|.*shardwright)\\w+(/spec(/target)?/template)?/metadata/.*"
+                    + "|\\w+/(apiVersion|type|allowVolumeExpansion|(sops|status|spec/resources)/.*"
+                    + "|spec/(refreshInterval|renewBefore|duration))");
+
+    private static final Pattern KEY = Pattern.compile("\\w+/(?:data|stringData|binaryData|spec/encryptedData)/(.*)");
+    private static final Pattern LINES = Pattern.compile(".*/(users|users_roles|roles[.]yml|.*[.](crt|pem))");
+
+    private final Map<String, String> values = new HashMap<>();
+    private final Reference reference;
+
+    UsedContent(List<Manifest> objects, Reference reference) {
+        this.reference = reference;
+        for (Manifest object : objects) {
+            ObjectNode json = object.json().deepCopy();
+            if (object.isSecret()) {
+                ManifestSecret.read(object).ifPresent(secret -> {
+                    json.remove("stringData");
+                    ObjectNode data = json.putObject("data");
+                    secret.getData().forEach((key, value) -> data.put(key, new String(Base64.getDecoder().decode(value), ISO_8859_1)));
+                });
+            }
+            add(object.id().kind(), json);
+            values.put("in " + object.id().namespace(), "");
+            // A template of an ExternalSecret replaces all other keys.
+            values.put("template", json.at("/spec/target/template/data").toString());
+        }
+    }
+
+    private void add(String path, JsonNode value) {
+        value.forEachEntry((name, part) -> add(path + "/" + name, part));
+        for (int i = 0; value.isArray() && i < value.size(); i++) {
+            add(path + "/" + i, value.get(i));
+        }
+        Matcher key = KEY.matcher(path);
+        boolean isSelected = reference.keys().isEmpty() || !key.matches() || reference.keys().contains(key.group(1));
+        if (value.isValueNode() && isSelected && !WITHOUT_EFFECT.matcher(path).matches()) {
+            values.merge(path, value.asText(), (one, other) -> one.equals(other) ? one : one + '\0' + other);
+        }
+    }
+
+    boolean equalsThatOf(UsedContent old) {
+        return values.equals(old.values);
+    }
+
+    boolean hasKeysOf(UsedContent old) {
+        return values.keySet().containsAll(old.values.keySet());
+    }
+
+    /** Whether each old value stays, or is a list that gets more entries at its end. */
+    boolean keeps(UsedContent old) {
+        return hasKeysOf(old) && old.values.keySet().stream().allMatch(path -> keeps(path, old.values.get(path)));
+    }
+
+    private boolean keeps(String path, String old) {
+        String value = values.get(path);
+        String start = Pattern.quote(old.stripTrailing());
+        return value.equals(old)
+                || (path.endsWith("/roles") && value.matches("(?s)" + start + ",.*"))
+                || (LINES.matcher(path).matches() && value.matches("(?s)" + start + "[\r\n]+\\S.*"));
+    }
+}

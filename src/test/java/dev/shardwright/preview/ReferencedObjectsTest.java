@@ -1,0 +1,118 @@
+package dev.shardwright.preview;
+
+import static dev.shardwright.preview.PreviewFiles.CLUSTER;
+import static dev.shardwright.preview.PreviewFiles.cluster;
+import static dev.shardwright.preview.PreviewFiles.compare;
+import static dev.shardwright.preview.PreviewFiles.resource;
+import static dev.shardwright.preview.PreviewFiles.secret;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.command.CommandRun;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes of the objects that a spec names. */
+class ReferencedObjectsTest {
+    private static final String USERS = cluster("auth: {users: [{secretName: shop-login}]}");
+    private static final String REPOSITORY =
+            resource("SnapshotRepository", "backups", "clusterRef: {name: search}, s3: {bucket: one}");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PersistentVolumeClaim | volumes: [{name: b, persistentVolumeClaim: {claimName: x}}]           | loss:
+            ConfigMap             | volumes: [{name: b, projected: {sources: [{configMap: {name: x}}]}}]  | not judged:
+            ServiceAccount        | serviceAccountName: x                                                 | not judged:
+            PriorityClass         | priorityClassName: x                                                  | not judged:
+            SealedSecret          | imagePullSecrets: [{name: x}]                                         | not judged:
+            ExternalSecret        | containers: [{name: elasticsearch, envFrom: [{secretRef: {name: x}}]}] | not judged:
+            """)
+    void anObjectOfThePodsLeaves(String kind, String pod, String verdict) {
+        String files = withPod(pod);
+        assertThat(preview(files + object(kind, "x", ""), files, 3)).contains(verdict, kind + " x");
+        preview(files + object(kind, "other", ""), files, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Certificate | spec: {secretName: tls, dnsNames: [a]} | Name: tls | Name: web     | 3
+            Certificate | spec: {secretName: tls, dnsNames: [a]} | [a]       | [b]           | 3
+            Certificate | spec: {secretName: tls, dnsNames: [a]} | [a]       | [a, b]        | 0
+            Secret      | stringData: {tls.crt: a, tls.key: b}   | tls.key   | key           | 3
+            ConfigMap   | data: {ca.pem: a, note: b}             | ca.pem    | ca.crt        | 3
+            ConfigMap   | data: {ca.pem: a, note: b}             | note: b   | other: c      | 0
+            """)
+    void onlyWhatIsUsedCounts(String kind, String body, String old, String next, int exitCode) {
+        String files = cluster(
+                "http: {tls: {secretName: tls}}", "transport: {trustedCAs: [{configMapName: tls, key: ca.pem}]}");
+        preview(files + object(kind, "tls", body), files + object(kind, "tls", body.replace(old, next)), exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name: shop-login             | name: shop-login, labels: {a: b}, annotations: {c: d} | 0
+            stringData: {username: shop, | 'data: {username: c2hvcA==}\\nstringData: {'          | 0
+            roles: viewer                | roles: viewer, note: a                                | 0
+            roles: viewer                | roles: "viewer,editor"                                | 0
+            roles: viewer                | roles: viewer2                                        | 3
+            password: hidden             | password: "hidden,2"                                  | 3
+            """)
+    void aSecretWithALoginChanges(String old, String next, int exitCode) {
+        String login = secret("shop-login", "username: shop, password: hidden, roles: viewer");
+        assertThat(preview(USERS + login, USERS + login.replace(old, next.translateEscapes()), exitCode))
+                .doesNotContain("loss:", "hidden");
+    }
+
+    @Test
+    void aServiceAccountLosesItsIdentity() {
+        String files = withPod("serviceAccountName: x");
+        String plain = files + object("ServiceAccount", "x", "");
+        preview(files + object("ServiceAccount", "x, annotations: {role: a}", ""), plain, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup", "something-else"})
+    void aRecoveryNamesAnotherRepository(String name) {
+        String files = cluster("restoreFrom: {repositoryRef: {name: " + name + "}}") + REPOSITORY;
+        assertThat(preview(CLUSTER + REPOSITORY, files, 3)).contains("not judged: spec.restoreFrom.repositoryRef");
+        preview(files, files, 0);
+    }
+
+    @Test
+    void theRepositoryOfARecoveryLeaves() {
+        String files = cluster("restoreFrom: {repositoryRef: {name: backups}}");
+        assertThat(preview(files + REPOSITORY, files, 3)).contains("not judged: spec.restoreFrom.repositoryRef");
+    }
+
+    @Test
+    void aNewSecretIsMisspelled() {
+        String login = secret("shop-logn", "username: shop, password: hidden, roles: viewer");
+        assertThat(preview(CLUSTER, USERS + login, 3)).contains("Did you mean shop-logn?");
+    }
+
+    @Test
+    void aNamespaceThatMayBeAnotherIsNoLoss() {
+        assertThat(preview(CLUSTER + object("Namespace", "shop", ""), CLUSTER, 3))
+                .doesNotContain("loss:");
+    }
+
+    private static String withPod(String spec) {
+        return CLUSTER + "      podTemplate: {spec: {" + spec + "}}\n";
+    }
+
+    private static String object(String kind, String name, String body) {
+        return "---\napiVersion: v1\nkind: %s\nmetadata: {name: %s}\n%s\n".formatted(kind, name, body);
+    }
+
+    private String preview(String old, String next, int exitCode) {
+        CommandRun run = compare(folder, old, next);
+        assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
+        return run.output();
+    }
+}
