@@ -286,6 +286,13 @@
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The client of the application in the end-to-end tests and the benchmark. -->
+    <dependency>
+      <groupId>co.elastic.clients</groupId>
+      <artifactId>elasticsearch-rest5-client</artifactId>
+      <version>${elasticsearch-java.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs the Lua scripts for Argo CD. -->
     <dependency>
       <groupId>org.luaj</groupId>

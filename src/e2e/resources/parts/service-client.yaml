@@ -28,7 +28,7 @@ spec:
       done
     env:
     - name: PASSWORD
-      valueFrom: {secretKeyRef: {name: ${USER_SECRET}, key: ${PASSWORD_KEY}}}
+      valueFrom: {secretKeyRef: {name: ${USER_SECRET}, key: password}}
     resources: {requests: {cpu: 50m, memory: 32Mi}, limits: {memory: 128Mi}}
     volumeMounts: [{name: certs, mountPath: /certs}]
   volumes:

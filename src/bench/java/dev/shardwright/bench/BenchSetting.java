@@ -30,6 +30,8 @@ enum BenchSetting {
     FIELDS("bench.fields", 3000),
     /** MiB of memory of each node that holds them. */
     NODE_MEMORY("bench.node-memory", 3072),
+    /** Rolling restarts in the section restarts. */
+    RESTARTS("bench.restarts", 10),
     /** Starts of the operator. */
     STARTS("bench.starts", 3),
     /** Changes of the leader. */

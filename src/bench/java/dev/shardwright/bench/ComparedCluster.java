@@ -1,11 +1,11 @@
 package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.e2e.application.Style;
+import dev.shardwright.e2e.harness.ApplicationPod;
+import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.ServiceClient;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.elasticsearch.answer.Reply;
@@ -73,6 +73,18 @@ final class ComparedCluster implements AutoCloseable {
         }
     }
 
+    /** A rolling restart with the defaults. It is not timed, so no request asks the nodes for its end. */
+    void restart(int number) {
+        List<String> old = nodes().stream().map(Pods::uid).toList();
+        applied = namespace.apply(contender.restarted(name, number));
+        Waiting.until(
+                "restart %d of %s".formatted(number, contender.name()),
+                Changes.EVERY_NODE,
+                () -> "",
+                () -> all(pod -> !old.contains(Pods.uid(pod)) && Readiness.isPodReady(pod))
+                        && contender.hasApplied(name));
+    }
+
     /** The seconds from the last change until its first node was told to stop. */
     double firstStop() {
         return timeline.first(PodTimeline.Step.Stopping, nodeNames()).orElseThrow();
@@ -84,18 +96,9 @@ final class ComparedCluster implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Creates an index with a primary shard and a replica on each node, and starts a client that uses it. */
-    ServiceClient startClient(String index) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.putObject("settings").put("number_of_shards", Contender.NODES).put("number_of_replicas", 1);
-        ClusterClient client = connect();
-        try {
-            answer(client.ask(Request.put("/" + index + "?wait_for_active_shards=all", body)));
-        } finally {
-            client.close();
-        }
+    ApplicationPod startApplication(Style... styles) {
         String image = nodes().getFirst().getSpec().getContainers().getFirst().getImage();
-        return ServiceClient.start(namespace, image, contender.access(name), index);
+        return ApplicationPod.start(namespace, image, contender.access(name), styles);
     }
 
     /** The health is read last, so that it is one of the new nodes. */
@@ -122,7 +125,7 @@ final class ComparedCluster implements AutoCloseable {
 
     /** Both operators create the Secrets before the pods. */
     private ClusterClient connect() {
-        ServiceClient.Access access = contender.access(name);
+        ApplicationPod.Access access = contender.access(name);
         List<Endpoint> endpoints = nodes().stream()
                 .map(pod -> new Endpoint(access.service(), pod.getStatus().getPodIP(), Names.HTTP_PORT))
                 .toList();
@@ -134,10 +137,7 @@ final class ComparedCluster implements AutoCloseable {
     }
 
     private static JsonNode get(ClusterClient client, String path) {
-        return answer(client.ask(Request.get(path, JsonNode.class, root -> root)));
-    }
-
-    private static <T> T answer(Reply<T> reply) {
+        Reply<JsonNode> reply = client.ask(Request.get(path, JsonNode.class, root -> root));
         return reply.asOptional().orElseThrow(() -> new IllegalStateException(reply.toString()));
     }
 

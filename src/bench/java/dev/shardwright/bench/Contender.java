@@ -1,9 +1,9 @@
 package dev.shardwright.bench;
 
-import dev.shardwright.e2e.harness.ServiceClient;
+import dev.shardwright.e2e.harness.ApplicationPod;
 import dev.shardwright.e2e.harness.TestNamespace;
 
-/** One of the two operators of {@link EckSection}. Both describe the same three nodes, in one pool. */
+/** One of the two operators that are compared. Both describe the same three nodes, in one pool. */
 interface Contender {
     int NODES = 3;
     String POOL = "node";
@@ -28,9 +28,12 @@ interface Contender {
     /** The resource of a cluster, as YAML. */
     String manifest(String cluster, Stage stage);
 
+    /** The resource with the defaults, which requests a restart for each new number. */
+    String restarted(String cluster, int number);
+
     String statefulSet(String cluster);
 
-    ServiceClient.Access access(String cluster);
+    ApplicationPod.Access access(String cluster);
 
     /** Whether the operator reports that it has applied the current spec. */
     boolean hasApplied(String cluster);

@@ -1,8 +1,8 @@
 package dev.shardwright.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.harness.ApplicationPod;
 import dev.shardwright.e2e.harness.NodeMemory;
-import dev.shardwright.e2e.harness.ServiceClient;
 import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
@@ -44,13 +44,19 @@ record Eck(OperatorProcess process, TestNamespace namespace, String version) imp
     }
 
     @Override
+    public String restarted(String cluster, int number) {
+        return MANIFEST.formatted(
+                cluster, version, NODES, "restart-" + number, NodeMemory.LIMIT, NodeMemory.DEFAULT_HEAP, "");
+    }
+
+    @Override
     public String statefulSet(String cluster) {
         return cluster + "-es-" + POOL;
     }
 
     @Override
-    public ServiceClient.Access access(String cluster) {
-        return new ServiceClient.Access(
+    public ApplicationPod.Access access(String cluster) {
+        return new ApplicationPod.Access(
                 cluster + "-es-http", cluster + "-es-elastic-user", "elastic", cluster + "-es-http-certs-public");
     }
 

@@ -70,14 +70,14 @@ final class EckFigures {
         lines.add(median("first-stop", "until the first node stops, median", "s", ours, run -> run.turn()
                 .withDefaults()
                 .firstStop()));
-        failures("defaults-failed", Turn::withDefaults, Optional.of(Goal.exactly(0)));
+        failures("defaults-failed", Turn::withDefaults);
         compare(
                 "no-delay",
                 "requested rolling restart without a stop delay",
                 "s",
                 run -> run.turn().withoutDelay().seconds(),
                 NO_SLOWER);
-        failures("no-delay-failed", Turn::withoutDelay, Optional.empty());
+        failures("no-delay-failed", Turn::withoutDelay);
     }
 
     private void idle() {
@@ -113,15 +113,16 @@ final class EckFigures {
         return runs.stream().map(figure::applyAsDouble).toList();
     }
 
-    private void failures(String id, Function<Turn, Restart> restart, Optional<Goal> goal) {
-        lines.add(failures(id, "failed requests of a client without retries, in all runs", ours, restart, goal));
-        lines.add(failures(id + "-eck", "the same for ECK", eck, restart, Optional.empty()));
+    /** These have no goal, because Elasticsearch ends some requests whenever a node stops. */
+    private void failures(String id, Function<Turn, Restart> restart) {
+        lines.add(failures(id, "failed requests of a client without retries, in all runs", ours, restart));
+        lines.add(failures(id + "-eck", "the same for ECK", eck, restart));
     }
 
     private static Line failures(
-            String id, String what, List<Run> runs, Function<Turn, Restart> restart, Optional<Goal> goal) {
+            String id, String what, List<Run> runs, Function<Turn, Restart> restart) {
         List<Restart> restarts = runs.stream().map(Run::turn).map(restart).toList();
-        return Line.of(id, what, restarts.stream().mapToInt(Restart::failed).sum(), "", goal)
+        return Line.of(id, what, restarts.stream().mapToInt(Restart::failed).sum(), "")
                 .detail("runs: "
                         + restarts.stream()
                                 .map(one -> one.failed() + " of " + one.requests())

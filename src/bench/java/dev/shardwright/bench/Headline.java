@@ -11,6 +11,7 @@ import java.util.Optional;
  */
 record Headline(String section, String line, String what) {
     static final String ECK = "eck";
+    static final String RESTARTS = "restarts";
 
     private static final Headline FLEET_MEMORY = new Headline(
             "fleet-1000", "memory", "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator");

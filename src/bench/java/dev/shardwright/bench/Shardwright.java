@@ -1,7 +1,7 @@
 package dev.shardwright.bench;
 
+import dev.shardwright.e2e.harness.ApplicationPod;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.ServiceClient;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.kubernetes.Names;
 
@@ -31,13 +31,22 @@ record Shardwright(Installation installation, TestNamespace namespace, String ve
     }
 
     @Override
+    public String restarted(String cluster, int number) {
+        return ClusterManifest.load("mixed")
+                .named(cluster)
+                .withVersion(version)
+                .with(copy -> copy.spec().putObject("update").put("restartTrigger", "restart-" + number))
+                .yaml();
+    }
+
+    @Override
     public String statefulSet(String cluster) {
         return Names.statefulSet(cluster, POOL);
     }
 
     @Override
-    public ServiceClient.Access access(String cluster) {
-        return ServiceClient.Access.of(namespace.cluster(cluster));
+    public ApplicationPod.Access access(String cluster) {
+        return ApplicationPod.Access.of(namespace.cluster(cluster));
     }
 
     @Override

@@ -30,7 +30,8 @@ final class Table {
 
     /** The figures for users, followed by the machines of the measurements. */
     static String forUsers(Report report) {
-        return againstEck(report) + headlines(report, Headline.OF_MANUAL) + "\n"
+        String restarts = report.part(Headline.RESTARTS).map(RestartFigures::table).orElse("");
+        return againstEck(report) + restarts + headlines(report, Headline.OF_MANUAL) + "\n"
                 + machines(report, Report.Part::machine, Table::name);
     }
 
@@ -79,7 +80,7 @@ final class Table {
         return table + "\n";
     }
 
-    private static String shown(Report.Part part, String id) {
+    static String shown(Report.Part part, String id) {
         return part.line(id).map(Line::shown).orElse("");
     }
 

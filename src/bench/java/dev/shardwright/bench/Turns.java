@@ -1,15 +1,15 @@
 package dev.shardwright.bench;
 
 import dev.shardwright.bench.Contender.Stage;
+import dev.shardwright.e2e.application.Style;
+import dev.shardwright.e2e.application.Tally;
+import dev.shardwright.e2e.application.Tally.Count;
+import dev.shardwright.e2e.harness.ApplicationPod;
 import dev.shardwright.e2e.harness.Console;
-import dev.shardwright.e2e.harness.ServiceClient;
 import java.time.Instant;
-import java.util.List;
 
 /** The turns of one operator. The cluster of a turn stays until the next one, so that the operator can be measured while it is idle. */
 final class Turns implements AutoCloseable {
-    private static final String INDEX = "orders";
-
     private final Contender contender;
     private ComparedCluster cluster;
     private int clusters;
@@ -23,7 +23,7 @@ final class Turns implements AutoCloseable {
 
     /**
      * @param requests those of a client without retries
-     * @param failed how many of them have failed
+     * @param failed how many of them have failed, or had a wrong answer
      */
     record Restart(double seconds, double firstStop, boolean hadTrial, int requests, int failed) {}
 
@@ -51,22 +51,19 @@ final class Turns implements AutoCloseable {
         Instant began = Instant.now();
         double green = cluster.change(Stage.Created);
         Period creation = new Period(began, Instant.now());
-        ServiceClient client = cluster.startClient(INDEX);
-        Turn turn =
-                new Turn(green, creation, restart(Stage.WithoutStopDelay, client), restart(Stage.Restarted, client));
-        client.stop();
-        return turn;
+        return new Turn(green, creation, restart(Stage.WithoutStopDelay), restart(Stage.Restarted));
     }
 
-    private Restart restart(Stage stage, ServiceClient client) {
-        int earlier = client.results().size();
+    private Restart restart(Stage stage) {
+        ApplicationPod application = cluster.startApplication(Style.Plain);
         double seconds = cluster.change(stage);
-        client.awaitNextResult();
-        List<String> results = client.results().stream().skip(earlier).toList();
-        List<String> failures = ServiceClient.failures(results);
-        Console.print("  %d of %d requests have failed".formatted(failures.size(), results.size()));
-        failures.forEach(failure -> Console.print("    " + failure));
-        return new Restart(seconds, cluster.firstStop(), cluster.hadTrial(), results.size(), failures.size());
+        Tally seen = application.finish().getFirst();
+        return new Restart(
+                seconds,
+                cluster.firstStop(),
+                cluster.hadTrial(),
+                seen.of(Count.Searches) + seen.of(Count.Bulks),
+                seen.of(Count.WrongSearches) + seen.of(Count.FailedSearches) + seen.of(Count.FailedBulks));
     }
 
     Idle idle() {

@@ -40,7 +40,7 @@ class EckComparisonTest {
     }
 
     @Test
-    @DisplayName("a ratio is one of medians, and one failed request in any run misses the goal")
+    @DisplayName("a ratio is one of medians, and failed requests are added up")
     void figuresAreCompared() {
         Report.Part part =
                 part(List.of(run(10, 0), run(90, 1), run(12, 0)), List.of(run(25, 2), run(24, 0), run(26, 3)), 3);
@@ -53,7 +53,7 @@ class EckComparisonTest {
                 .isEmpty();
         assertThat(part.line("defaults-failed").orElseThrow())
                 .returns("1", Line::shown)
-                .returns(false, Line::met);
+                .returns(null, Line::met);
         assertThat(part.line("defaults-failed-eck").orElseThrow())
                 .returns("5", Line::shown)
                 .returns(null, Line::met);

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** An application in a pod, which writes and searches through the Service of a cluster and never retries. */
+/**
+ * A pod that writes and searches with curl, and never retries. Unlike {@link ApplicationPod}, it is only a manifest, and
+ * can start before its cluster.
+ */
 public final class ServiceClient {
     private static final String POD = "service-client";
     private static final String OK = "ok";
@@ -19,28 +22,10 @@ public final class ServiceClient {
         this.namespace = namespace;
     }
 
-    /**
-     * The objects with which a client reaches a cluster.
-     *
-     * @param passwordKey the key in {@code userSecret} that has the password of the user elastic
-     * @param certificates a Secret with the key ca.crt
-     */
-    public record Access(String service, String userSecret, String passwordKey, String certificates) {
-        public static Access of(Cluster cluster) {
-            String name = cluster.name();
-            return new Access(cluster.serviceName(), Names.elasticUser(name), "password", Names.httpCertificates(name));
-        }
-    }
-
-    /** Returns after its first requests to this index. It runs until it is stopped, or the namespace is deleted. */
+    /** Returns after its first requests to this index. It runs until the namespace is deleted. */
     public static ServiceClient start(Cluster cluster, String index) {
-        return start(cluster.namespace(), AVAILABLE.image(), Access.of(cluster), index);
-    }
-
-    /** The same for a cluster of any operator. The image must have bash and curl. */
-    public static ServiceClient start(TestNamespace namespace, String image, Access access, String index) {
-        namespace.apply(manifest(image, access, index));
-        ServiceClient client = new ServiceClient(namespace);
+        cluster.namespace().apply(manifest(cluster, index));
+        ServiceClient client = new ServiceClient(cluster.namespace());
         client.awaitMoreThan(0);
         return client;
     }
@@ -48,48 +33,25 @@ public final class ServiceClient {
     /** The pod, for a test that applies it together with its cluster. */
     public static String manifest(Cluster cluster, String index) {
         String name = cluster.name();
-        Access access =
-                new Access(Names.httpService(name), Names.elasticUser(name), "password", Names.httpCertificates(name));
-        return manifest(AVAILABLE.image(), access, index);
-    }
-
-    private static String manifest(String image, Access access, String index) {
         return Template.fill(
                 "parts/service-client.yaml",
                 Map.of(
                         "IMAGE",
-                        image,
+                        AVAILABLE.image(),
                         "SERVICE",
-                        access.service(),
+                        Names.httpService(name),
                         "INDEX",
                         index,
                         "USER_SECRET",
-                        access.userSecret(),
-                        "PASSWORD_KEY",
-                        access.passwordKey(),
+                        Names.elasticUser(name),
                         "CERTIFICATES",
-                        access.certificates()));
+                        Names.httpCertificates(name)));
     }
 
     /** Asserts that it still sends requests, and that none has failed. */
     public void assertNoError() {
-        awaitNextResult();
-        assertThat(failures(results()))
-                .as("failed requests of a client without retries")
-                .isEmpty();
-    }
-
-    /** Waits for the end of a request that may hang. */
-    public void awaitNextResult() {
         awaitMoreThan(results().size());
-    }
-
-    public static List<String> failures(List<String> results) {
-        return results.stream().filter(result -> !result.equals(OK)).toList();
-    }
-
-    public void stop() {
-        namespace.client().pods().inNamespace(namespace.name()).withName(POD).delete();
+        assertThat(results()).as("requests of a client without retries").containsOnly(OK);
     }
 
     private void awaitMoreThan(int requests) {
@@ -101,7 +63,7 @@ public final class ServiceClient {
     }
 
     /** One line for each request so far. */
-    public List<String> results() {
+    private List<String> results() {
         return namespace.log(POD);
     }
 }

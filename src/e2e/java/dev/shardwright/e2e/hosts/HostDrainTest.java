@@ -7,6 +7,7 @@ import static dev.shardwright.e2e.harness.Changes.podNames;
 import static dev.shardwright.e2e.harness.Changes.restarted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.ApplicationPod;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -19,7 +20,6 @@ import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
-import dev.shardwright.e2e.harness.ServiceClient;
 import dev.shardwright.e2e.harness.ShardCopy;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -57,8 +57,8 @@ class HostDrainTest {
     }
 
     @Test
-    @DisplayName("Host drain: every host in turn, then a rolling restart: never red, no error for a client without"
-            + " retries, and the shards of an evicted node are not copied")
+    @DisplayName("Host drain: every host in turn, then a rolling restart: never red, no fault for an application"
+            + " that follows the manual, and the shards of an evicted node are not copied")
     @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void everyHostInTurn(TestNamespaces namespaces, KubernetesClient client, Operator operator, Figures figures) {
         ClusterManifest manifest = ClusterManifest.load("mixed").withStopDelay(Duration.ofSeconds(10));
@@ -72,7 +72,7 @@ class HostDrainTest {
         assertThat(pods.stream().map(Pods::host)).as("hosts of the nodes").doesNotHaveDuplicates();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            ServiceClient application = ServiceClient.start(cluster, WIDE);
+            ApplicationPod application = ApplicationPod.start(cluster);
             try (Drain drain = Drain.of(client, Pods.host(pods.getFirst()))) {
                 evictAndKeepAway(cluster, drain, pods.getFirst());
             }
@@ -83,11 +83,10 @@ class HostDrainTest {
                 }
             }
             awaitAllBack(cluster);
-            application.assertNoError();
 
             applyAndWait(cluster, restarted(manifest), EVERY_NODE);
 
-            application.assertNoError();
+            application.finishWithoutFault();
             monitor.finishAndVerify(figures, "hosts-drained").neverRed().neverDown(1, podNames(cluster));
             assertThat(monitor.history().restarts(pod -> true)).as("restarts").isEqualTo(6);
         }
