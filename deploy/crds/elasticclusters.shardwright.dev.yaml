@@ -1562,6 +1562,24 @@ spec:
                       node:
                         description: "Name of the node, which is the name of its pod."
                         type: string
+                      readyTime:
+                        description: How far the node is with spec.update.minReadySeconds.
+                          Absent unless it has a change that other nodes do not have
+                          yet.
+                        properties:
+                          interruptions:
+                            description: How often in a row it has crashed or become
+                              unready before the time was over. Absent if it has not.
+                            type: integer
+                          readyAt:
+                            description: When the node last became ready. Absent while
+                              it is not ready.
+                            type: string
+                          recoveredAt:
+                            description: When its shards had recovered after that.
+                              The time counts from here. Absent until then.
+                            type: string
+                        type: object
                       state:
                         description: "State of the node: Absent, Scheduling, Starting,\
                           \ Joining, Unready (Elasticsearch is ready, but another\

@@ -20,6 +20,7 @@ spec:
             elasticsearch_cluster_health_status{color="yellow"} == 1
             unless on (namespace, cluster)
               changes(count by (namespace, cluster) (shardwright_node_plan{intent="Restart"})[30m:1m]) > 0
+            unless on (namespace, cluster) shardwright_node_plan{rule="MinReadyNotReached"}
           for: 30m
           labels: {severity: warning}
           annotations:
@@ -64,6 +65,7 @@ spec:
             and elasticsearch_cluster_health_relocating_shards == 0
             unless on (namespace, cluster)
               changes(count by (namespace, cluster) (shardwright_node_plan{intent="Restart"})[30m:1m]) > 0
+            unless on (namespace, cluster) shardwright_node_plan{rule="MinReadyNotReached"}
           for: 30m
           labels: {severity: warning}
           annotations:
@@ -237,7 +239,7 @@ spec:
           expr: |-
             changes(count by (namespace, cluster) (shardwright_node_plan{intent!="Keep", rule!="Paused"})[1h:1m]) == 0
             unless on (namespace, cluster) elasticsearch_cluster_health_relocating_shards > 0
-            unless on (namespace, cluster) shardwright_node_plan{rule="SnapshotRunning"}
+            unless on (namespace, cluster) shardwright_node_plan{rule=~"SnapshotRunning|MinReadyNotReached"}
           for: 2h
           labels: {severity: warning, kind: ElasticCluster}
           annotations:

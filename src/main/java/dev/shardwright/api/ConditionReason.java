@@ -70,7 +70,7 @@ public enum ConditionReason implements Reason {
     NodesFailing(
             Stalled,
             "True",
-            "pods cannot be created or cannot start; the message begins with the cause",
+            "pods cannot be created or cannot start, or a changed node does not stay ready for `update.minReadySeconds`; the message has the cause",
             "see the message, and [nodes that do not start](troubleshooting.md#a-pod-is-pending-or-crashes). When you correct"
                     + " the spec, the operator replaces pods in which Elasticsearch never ran"),
     NodeUnhealthy(

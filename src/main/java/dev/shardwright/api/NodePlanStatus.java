@@ -26,7 +26,11 @@ public record NodePlanStatus(
 
         @JsonPropertyDescription(
                 "True if a new volume was requested for the node, and other nodes have all of its data. Absent otherwise.")
-        Boolean drained) {
+        Boolean drained,
+
+        @JsonPropertyDescription("How far the node is with spec.update.minReadySeconds. Absent unless it has a change"
+                + " that other nodes do not have yet.")
+        ReadyTimeStatus readyTime) {
 
     public enum Intent {
         Keep,

@@ -39,6 +39,7 @@ public final class ClusterDirectory {
      * @param members the names of the listed nodes that use repositories
      * @param readyPods the UIDs of its ready pods
      * @param changing which change of its nodes is in progress, for messages; empty if there is none
+     * @param betweenRestarts whether that change waits for update.minReadySeconds
      * @param identities which identities of repositories its nodes can use
      * @param hibernated whether its nodes are stopped because the spec says so
      * @param target the address for requests
@@ -49,6 +50,7 @@ public final class ClusterDirectory {
             Set<String> members,
             Set<String> readyPods,
             Optional<String> changing,
+            boolean betweenRestarts,
             IdentitySupport identities,
             boolean hibernated,
             RecoveryState recovery,

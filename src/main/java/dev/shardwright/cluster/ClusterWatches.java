@@ -11,6 +11,7 @@ import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.cluster.security.Credentials;
@@ -145,6 +146,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             nodesWithRepositories(result.seen().elasticsearch()),
                             readyPods(result),
                             changing(result.plan()),
+                            MinReadyWait.end(result.plan().nodes()).isPresent(),
                             IdentitySupport.of(cluster, result.seen()),
                             isHibernated(result),
                             result.recovery(),

@@ -3,6 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.HttpSelection;
+import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.cluster.status.ReconcileResult;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides when the next reconcile happens without an event: soon after a temporary failure, and then less and less
@@ -66,7 +68,7 @@ final class RequeuePolicy {
         VolumeResize.recheckAfter(report.seen(), report.now()).ifPresent(pauses::add);
         // A moment later, because the limit must be exceeded, and so that pods that were created together are handled
         // together.
-        report.deadlines()
+        Stream.concat(report.deadlines(), MinReadyWait.end(report.plan().nodes()).stream())
                 .filter(at -> !at.isBefore(report.now()))
                 .map(at -> Duration.between(report.now(), at.plus(SOON)))
                 .forEach(pauses::add);

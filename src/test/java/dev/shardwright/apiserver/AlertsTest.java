@@ -305,6 +305,17 @@ class AlertsTest {
         run();
     }
 
+    /** With one upgraded node, the replicas of its new primary shards have no place. */
+    @Test
+    void noneFiresWhileAnUpgradeWaitsForMinReadySeconds() throws IOException, InterruptedException {
+        Map<String, String> series = new TreeMap<>(HEALTHY);
+        series.put(plan("es-data-0", "Restart", "Member", "MinReadyNotReached"), "1x150");
+        series.put(of("elasticsearch_cluster_health_status", CLUSTER, "color='yellow'"), "1x150");
+        series.put("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "1x150");
+        expect(test("long wait", series), 140, List.of());
+        run();
+    }
+
     /**
      * Restarts twenty nodes one after the other, one every four minutes. This is the worst case: Prometheus never
      * scrapes at a time when all shards are assigned.

@@ -42,6 +42,7 @@ class PausedClusterTest {
                 Set.of(),
                 Set.of(),
                 Optional.empty(),
+                false,
                 new IdentitySupport("9.5.3", false),
                 false,
                 RecoveryState.NONE,

@@ -101,6 +101,12 @@ enum ScriptedStory {
         d.await("the hibernation", world -> world.store().list(Pod.class).isEmpty());
         d.apply(spec("master: 1, data: 2"));
     }),
+    /** Each node must run for five minutes before the next one restarts. */
+    SLOW_RESTART(spec("master: 1, data: 2"), d -> {
+        d.settle();
+        d.index(2, 1);
+        d.apply(spec("master: 1, data: 2", "update: {restartTrigger: now, minReadySeconds: 300}"));
+    }),
     /** The pool of the only master is renamed, and maxSurge does not allow a second master. */
     ONLY_MASTER_RENAMED(spec("master: 1, data: 2", "update: {maxSurge: 0}"), d -> {
         d.settle();

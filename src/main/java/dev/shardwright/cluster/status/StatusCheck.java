@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.plan.checks.FailedStep;
+import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ enum StatusCheck {
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
     RefusedReplacement(Kind.CAUSE, ChangeFindings::replacements),
+    FailingChange(Kind.CAUSE, report -> Finding.of(MinReadyWait.problem(report.plan().nodes()))),
     FailingNode(Kind.CAUSE_OF_NODES, NodeFindings::failing),
     OverduePod(Kind.CAUSE_OF_NODES, KubernetesWaits::overdue),
     UnreadyNode(Kind.CAUSE, NodeFindings::unready),

@@ -48,7 +48,8 @@ final class KubernetesSnapshotReferences implements SnapshotReferences, Workflow
 
     @Override
     public Optional<String> changing(Snapshot snapshot) {
-        return entry(snapshot).flatMap(ClusterDirectory.Entry::changing);
+        // A change with waits can take hours, and its next restart waits for a running snapshot.
+        return entry(snapshot).filter(cluster -> !cluster.betweenRestarts()).flatMap(ClusterDirectory.Entry::changing);
     }
 
     private Optional<ClusterDirectory.Entry> entry(Snapshot snapshot) {

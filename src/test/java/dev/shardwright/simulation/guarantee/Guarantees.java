@@ -40,6 +40,7 @@ public final class Guarantees implements OperatorWrites {
                 new RestartAnnounced(),
                 new ShutdownPrepared(),
                 new SnapshotsFinish(),
+                new ChangedNodesServeFirst(),
                 new MastersLast(),
                 new ColderTiersFirst(),
                 new RestartHasReason(),

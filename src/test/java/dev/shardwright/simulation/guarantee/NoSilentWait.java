@@ -42,7 +42,8 @@ final class NoSilentWait implements Guarantee {
             state = current;
             since = now;
         }
-        if (now - since > LONGEST
+        long requested = world.resource().live().getSpec().update().minReady().toMillis();
+        if (now - since > LONGEST + requested
                 && world.operator().uptime() > WATCHING
                 && !world.resource().live().getSpec().paused()) {
             Convergence.fromSpec(world).stream().findFirst().ifPresent(difference -> check(world, difference));

@@ -4,7 +4,9 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.rules.ReadyTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,12 +16,21 @@ import java.util.Optional;
  * @param blockedBy the first rule that blocks the next step; empty if none does
  * @param message what the node waits for, or why it fails; empty if there is nothing to report
  * @param replacement how far the replacement of its volume is; empty if it keeps its volume
+ * @param readyTime how far it is with update.minReadySeconds; empty if no other node can wait for that
  */
 public record NodePlan(
-        NodeView view, Optional<NodeRule> blockedBy, String message, Optional<VolumeReplacement> replacement) {
+        NodeView view,
+        Optional<NodeRule> blockedBy,
+        String message,
+        Optional<VolumeReplacement> replacement,
+        Optional<ReadyTime> readyTime) {
     /** The plan for a node that keeps its volume. */
     public NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
-        this(view, blockedBy, message, Optional.empty());
+        this(view, blockedBy, message, Optional.empty(), Optional.empty());
+    }
+
+    NodePlan withTimeIn(Map<String, ReadyTime> times) {
+        return new NodePlan(view, blockedBy, message, replacement, Optional.ofNullable(times.get(node())));
     }
 
     /** With the replacement of its volume, if it is in the list. If its claim is deleted, the message of its restart stays. */
@@ -27,7 +38,7 @@ public record NodePlan(
         return replacements.stream()
                 .filter(r -> r.node().name().equals(node()) && !view.losesVolume())
                 .findFirst()
-                .map(r -> new NodePlan(view, blockedBy, r.message(), Optional.of(r)))
+                .map(r -> new NodePlan(view, blockedBy, r.message(), Optional.of(r), readyTime))
                 .orElse(this);
     }
 
@@ -80,6 +91,7 @@ public record NodePlan(
                 state().name(),
                 blockedBy.map(NodeRule::name).orElse(null),
                 message.isEmpty() ? null : message,
-                replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null);
+                replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null,
+                readyTime.map(ReadyTime::toStatus).orElse(null));
     }
 }

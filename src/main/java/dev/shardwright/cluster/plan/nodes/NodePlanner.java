@@ -9,7 +9,9 @@ import dev.shardwright.cluster.plan.context.DataTiers;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.rules.MinReadyRule;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.rules.ReadyTime;
 import dev.shardwright.cluster.plan.rules.TakeoverRules;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +47,10 @@ public final class NodePlanner {
         NodePlanner planner = new NodePlanner(context, off);
         Map<String, NodePlan> plans = new HashMap<>();
         context.nodes().stream().sorted(order(context)).forEach(node -> plans.put(node.name(), planner.plan(node)));
-        return context.nodes().stream().map(n -> plans.get(n.name())).toList();
+        Map<String, ReadyTime> times = MinReadyRule.times(context);
+        return context.nodes().stream()
+                .map(n -> plans.get(n.name()).withTimeIn(times))
+                .toList();
     }
 
     private NodePlan plan(NodeView node) {

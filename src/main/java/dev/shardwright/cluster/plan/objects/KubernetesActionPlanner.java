@@ -15,6 +15,7 @@ import dev.shardwright.cluster.plan.nodes.SuspensionRule;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.plan.rules.RevisionOrder;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
@@ -192,6 +193,7 @@ public final class KubernetesActionPlanner {
                 .forEach(p -> used.add(
                         revisionName(cluster, p.getMetadata().getLabels().get(Labels.POOL), p)));
         seen.statefulSets().forEach(set -> used.add(revisionName(cluster, Observation.poolOf(set), set)));
+        RevisionOrder.keptForReverts(s).forEach(used::add);
         return Stream.concat(
                         seen.revisions().stream(),
                         seen.configMaps().stream().filter(KubernetesActionPlanner::isRevision))

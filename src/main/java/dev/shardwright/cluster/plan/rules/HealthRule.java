@@ -59,7 +59,7 @@ final class HealthRule {
                 : Optional.of("waits for " + RemovalRules.describe(copies) + " to recover");
     }
 
-    private static Optional<String> missingReplicas(PlanContext s) {
+    static Optional<String> missingReplicas(PlanContext s) {
         Optional<String> recovering = recovering(s);
         if (recovering.isPresent()) {
             return recovering;

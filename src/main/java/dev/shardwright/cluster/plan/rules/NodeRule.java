@@ -84,6 +84,8 @@ public enum NodeRule {
     DataWouldBeLost(Set.of(Restart), DeletedVolumes::dataWouldBeLost),
     /** The voting configuration must not be changing. */
     VotingConfigurationChanging(Set.of(Restart), VoteRules::votingConfigurationChanging),
+    /** The nodes that have the change must have served for update.minReadySeconds. Repairs and reverts do not wait. */
+    MinReadyNotReached(Set.of(Restart), MinReadyRule::minReadyNotReached),
 
     /** No running snapshot or restore may need the node. A repair does not wait for this. */
     SnapshotRunning(Set.of(Restart, Remove), SnapshotRules::snapshotRunning),
@@ -138,6 +140,7 @@ public enum NodeRule {
                     StillInVotingConfiguration,
                     ShutdownInProgress,
                     StatefulSetOutdated,
+                    MinReadyNotReached,
                     DataWouldBeLost -> true;
             default -> false;
         };

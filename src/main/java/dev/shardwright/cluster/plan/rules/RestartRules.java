@@ -50,10 +50,7 @@ public final class RestartRules {
         }
         Optional<NodeView> older = olderOthers(s).findFirst();
         if (older.isPresent()) {
-            return Optional.of("waits for " + older.get().name()
-                    + (older.get().is(Remove)
-                            ? " to be removed"
-                            : " to run " + s.cluster().getSpec().version())
+            return Optional.of("waits for " + older.get().name() + " to " + awaitedStep(older.get(), s)
                     + ": master nodes are restarted last");
         }
         Optional<NodeView> withShards =
@@ -72,6 +69,16 @@ public final class RestartRules {
                 : Optional.empty();
     }
 
+    /** The version of a node that is away is not known, also without an upgrade. */
+    private static String awaitedStep(NodeView older, PlanContext s) {
+        if (older.is(Remove)) {
+            return "be removed";
+        }
+        return older.member().isEmpty()
+                ? "join the cluster"
+                : "run " + s.cluster().getSpec().version();
+    }
+
     /** The order among master nodes in an upgrade. A node that is down does not wait: only its restart may correct it. */
     private static boolean isUpgradedBefore(NodeView first, NodeView then, PlanContext s) {
         return first.isMasterEligible()
@@ -83,7 +90,7 @@ public final class RestartRules {
                 && (!then.holdsShards() || (first.is(Restart) && DataTiers.rank(first) < DataTiers.rank(then)));
     }
 
-    private static boolean hasOtherVersion(NodeView node, PlanContext s) {
+    static boolean hasOtherVersion(NodeView node, PlanContext s) {
         return node.pod()
                 .map(pod -> Observation.versionOf(pod.getMetadata()))
                 .filter(s.cluster().getSpec().version()::equals)

@@ -184,6 +184,9 @@ class EveryRuleHoldsTest {
                                 .answers(a -> a.excluded("es-old-0")),
                         "es-master-2"));
         cases.put(
+                NodeRule.MinReadyNotReached,
+                new Case(restart().with("update: {minReadySeconds: 60}").current("es-data-2"), "es-data-1"));
+        cases.put(
                 NodeRule.SnapshotRunning,
                 new Case(
                         restart().answers(a -> a.shards("logs/0: es-data-2 es-data-1")

@@ -60,6 +60,17 @@ class RestartRulesTest {
     }
 
     @Test
+    void waitForARestartedNodeNamesNoVersionWithoutAnUpgrade() {
+        Scene scene = Scene.running(MASTERS, "data 2 data")
+                .changed()
+                .current("es-data-0", "es-data-1")
+                .away("es-data-0");
+        assertThat(scene.node("es-master-2").message())
+                .contains("waits for es-data-0 to join the cluster")
+                .doesNotContain("8.19.21");
+    }
+
+    @Test
     void masterWaitsForNodesThatDoNotRunTheNewVersionYet() {
         Scene scene = Scene.running(MASTERS, "data 2 data")
                 .version("8.19.4", "8.19.21")

@@ -1,0 +1,172 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.OverridableRule;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.NodeCondition.State;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.context.RestartReason;
+import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * update.minReadySeconds: a working node restarts for a change only when the nodes that have it, in all pools, have served
+ * for that time. A trial has no data and no load, so only this stops a change that fails after some minutes.
+ */
+public final class MinReadyRule {
+    private static final Function<PlanContext, Optional<String>> WAIT = MinReadyRule::waitForChangedNodes;
+
+    private MinReadyRule() {}
+
+    /** A registered node has passed this rule, together with the others that may stop at the same time. */
+    static Optional<String> minReadyNotReached(NodeView node, PlanContext s, PlannedChanges chosen) {
+        boolean waits = !required(s).isZero() && getsChange(node, s) && !node.isRegistered() && !isRepair(node, s);
+        return waits ? s.once(WAIT) : Optional.empty();
+    }
+
+    /** By name, the nodes that have a change that others still get. There are none without update.minReadySeconds. */
+    public static Map<String, ReadyTime> times(PlanContext s) {
+        if (required(s).isZero()) {
+            return Map.of();
+        }
+        List<NodeView> outdated =
+                s.nodes().stream().filter(node -> getsChange(node, s)).toList();
+        if (outdated.isEmpty()) {
+            return Map.of();
+        }
+        boolean areAssigned = areShardsAssigned(s);
+        Instant now = s.now().truncatedTo(ChronoUnit.SECONDS);
+        Map<String, ReadyTime> times = new TreeMap<>();
+        for (NodeView node : s.nodes()) {
+            if (hasChange(node, outdated, s)) {
+                boolean recovers = s.shards().on(node.name()).stream()
+                        .anyMatch(copy -> copy.state() == ShardCopy.State.INITIALIZING);
+                times.put(node.name(), stored(node, s).next(readyAt(node), areAssigned && !recovers, now));
+            }
+        }
+        return times;
+    }
+
+    private static Optional<String> waitForChangedNodes(PlanContext s) {
+        return times(s).entrySet().stream()
+                .filter(entry -> !entry.getValue().isOver(s.now()))
+                .max(Comparator.comparing(entry -> entry.getValue().end().orElse(Instant.MAX)))
+                .map(last -> describe(last.getKey(), last.getValue()));
+    }
+
+    /** The text has no remaining time, because the status would then change each second. */
+    private static String describe(String node, ReadyTime time) {
+        return "waits until "
+                + time.end().map(end -> Timestamps.text(end) + ", when ").orElse("")
+                + node + " has run with the change and its shards for "
+                + time.required().toSeconds() + " s (update.minReadySeconds)"
+                + (time.interruptions() > 0 ? ". The time starts again each time that node is not ready" : "");
+    }
+
+    /** The other reasons for a restart are repairs. */
+    private static boolean isOutdated(NodeView node) {
+        return node.restartsForSpec() || node.restart().equals(Optional.of(RestartReason.Requested));
+    }
+
+    private static boolean getsChange(NodeView node, PlanContext s) {
+        return isOutdated(node) && !RevisionOrder.isReverted(node, s);
+    }
+
+    /** A node that has never joined does not count: it may be waiting for these restarts. */
+    private static boolean hasChange(NodeView node, List<NodeView> outdated, PlanContext s) {
+        if (node.is(Intent.Remove) || isOutdated(node) || !node.hasBeenMember()) {
+            return false;
+        }
+        Instant changed = node.pod()
+                .filter(pod -> Labels.annotation(pod, Labels.RESTARTED_AT).isPresent())
+                .map(Timestamps::created)
+                .or(() -> RevisionOrder.wantedSince(node.pool(), s))
+                .orElse(Instant.MAX);
+        return outdated.stream()
+                .anyMatch(other -> other.pool().equals(node.pool())
+                        || RestartRules.hasOtherVersion(other, s)
+                        || changed.isAfter(Timestamps.created(other.pod().orElseThrow())));
+    }
+
+    /** A cluster that is red while a node is away may be so because of the change. */
+    private static boolean isRepair(NodeView node, PlanContext s) {
+        return isDown(node, s)
+                || DamageRule.isRepairedByRestart(node, s)
+                || (s.shards().lostPrimaries().stream().anyMatch(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
+                        && s.nodes().stream().filter(NodeView::hasBeenMember).allMatch(NodeView::isUp));
+    }
+
+    /** If a changed master node crashes, sound nodes can be unready and unlisted until they have found it again. */
+    private static boolean isDown(NodeView node, PlanContext s) {
+        if (node.condition().state() != State.Joining) {
+            return node.condition().state() != State.Member;
+        }
+        Pod pod = node.pod().orElseThrow();
+        boolean wasNeverReady = NodeCondition.changed("Ready", pod).isPresent() && !NodeCondition.hasBeenReady(pod);
+        return wasNeverReady || node.fails() || (node.member().isEmpty() && !hasMasterJustReturned(s));
+    }
+
+    private static boolean hasMasterJustReturned(PlanContext s) {
+        return UsableFacts.fresh(s.seen().elasticsearch(), s.now())
+                        .flatMap(Known::masterNode)
+                        .isPresent()
+                && s.nodes().stream()
+                        .filter(node -> node.isMasterEligible() && node.member().isPresent())
+                        .flatMap(node -> node.pod().stream())
+                        .anyMatch(pod -> !StuckPods.isLate(pod, s.now()));
+    }
+
+    /** A node that has just joined has no recovering copy yet, because its replicas are still unassigned. */
+    private static boolean areShardsAssigned(PlanContext s) {
+        return s.facts().isPresent()
+                && (s.cluster().getSpec().update().ignoreRules().contains(OverridableRule.ClusterNotHealthy)
+                        || HealthRule.missingReplicas(s).isEmpty());
+    }
+
+    private static Optional<Instant> readyAt(NodeView node) {
+        if (node.condition().state() != State.Member) {
+            return Optional.empty();
+        }
+        Pod pod = node.pod().orElseThrow();
+        return Stream.concat(NodeCondition.changed("Ready", pod).stream(), StuckPods.runsSince(pod).stream())
+                .max(Comparator.naturalOrder())
+                .map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** A node that served before the change began counts from its pod's time. If the status is lost, all begin again. */
+    private static ReadyTime stored(NodeView node, PlanContext s) {
+        List<NodePlanStatus> plan = s.cluster().getStatus() == null
+                ? List.of()
+                : s.cluster().getStatus().plan();
+        for (NodePlanStatus entry : plan) {
+            if (entry.node().equals(node.name()) && entry.readyTime() != null) {
+                return ReadyTime.of(required(s), entry.readyTime());
+            }
+        }
+        boolean begins = !plan.isEmpty() && plan.stream().noneMatch(entry -> entry.intent() == Intent.Restart);
+        Optional<Instant> ready = begins ? readyAt(node) : Optional.empty();
+        return new ReadyTime(required(s), ready, ready, 0);
+    }
+
+    private static Duration required(PlanContext s) {
+        return s.cluster().getSpec().update().minReady();
+    }
+}
