@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.rules.NodeRule;
@@ -85,6 +86,7 @@ final class Progress {
         return hasReplacement(report, VolumeReplacement.Phase.DELAY)
                 || (report.awaitsData() && report.hasSettledNodes())
                 || isBlocked(report, Set.of(NodeRule.SnapshotRunning))
+                || MinReadyWait.end(report.plan().nodes()).isPresent()
                 || (snapshots.hibernation().isPresent() && snapshots.since().isPresent())
                 || report.facts()
                         .filter(known -> movesAwaitedShards(report, known))

@@ -262,10 +262,11 @@ public final class StatusReport {
         if (report.facts().isEmpty()) {
             return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);
         }
-        // Other nodes only wait for the one that a snapshot holds.
+        // Other nodes only wait for one that these rules hold.
+        List<String> first = List.of(NodeRule.SnapshotRunning.name(), NodeRule.MinReadyNotReached.name());
         return plan.stream()
                 .filter(n -> n.blockedBy() != null)
-                .min(Comparator.comparing(n -> !NodeRule.SnapshotRunning.name().equals(n.blockedBy())))
+                .min(Comparator.comparing(n -> !first.contains(n.blockedBy())))
                 .map(n -> n.blockedBy() + ": " + n.node() + " " + n.message())
                 .or(() -> report.plan().snapshots().hibernation())
                 .or(() -> changingVolumes(report))
