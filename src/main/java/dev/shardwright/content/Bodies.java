@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Operations on the JSON of bodies. */
-final class Bodies {
+public final class Bodies {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
@@ -75,7 +75,7 @@ final class Bodies {
     }
 
     /** Index settings by flat key, each with the prefix that Elasticsearch adds. */
-    static Map<String, JsonNode> indexSettings(JsonNode settings) {
+    public static Map<String, JsonNode> indexSettings(JsonNode settings) {
         Map<String, JsonNode> flat = new LinkedHashMap<>();
         flat(settings)
                 .forEach(setting -> flat.put(
@@ -122,7 +122,7 @@ final class Bodies {
     }
 
     /** A stored value with the declared one over it. Objects are merged by key, and a null removes a key. */
-    static JsonNode merged(JsonNode stored, JsonNode declared) {
+    public static JsonNode merged(JsonNode stored, JsonNode declared) {
         if (!declared.isObject()) {
             return declared.deepCopy();
         }

@@ -1,11 +1,12 @@
 package dev.shardwright.preview;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.preview.schema.SpecField;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * What applying the files does to one resource. A list that is not given is empty.
+ * What applying the files does to one resource. No text or finding is in a list twice.
  *
  * @param nodes how many nodes or pods it has before the change; 0 for the kinds that have none
  * @param problems why the API server or the operator would refuse it
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param environment the folder that tells it from a resource of the same name; usually empty
  */
 @RecordBuilder
+@RecordBuilder.Options(addSingleItemCollectionBuilders = true, useImmutableCollections = true)
 public record ResourceReport(
         ResourceId id,
         Change change,
@@ -36,18 +38,13 @@ public record ResourceReport(
         String environment) {
 
     public ResourceReport {
-        losses = losses == null ? List.of() : List.copyOf(losses);
-        notJudged = notJudged == null ? List.of() : List.copyOf(notJudged);
-        harmless = harmless == null ? List.of() : List.copyOf(harmless);
-        fields = fields == null ? List.of() : List.copyOf(fields);
-        environment = environment == null ? "" : environment;
-        change = change == null ? Change.UNKNOWN : change;
-        pools = pools == null ? List.of() : List.copyOf(pools);
-        problems = problems == null ? List.of() : List.copyOf(problems);
-        warnings = warnings == null ? List.of() : List.copyOf(warnings);
-        blocked = blocked == null ? List.of() : List.copyOf(blocked);
-        notes = notes == null ? List.of() : List.copyOf(notes);
-        unchecked = unchecked == null ? List.of() : List.copyOf(unchecked);
+        problems = problems.stream().distinct().toList();
+        warnings = warnings.stream().distinct().toList();
+        blocked = blocked.stream().distinct().toList();
+        notes = notes.stream().distinct().toList();
+        unchecked = unchecked.stream().distinct().toList();
+        losses = losses.stream().distinct().toList();
+        notJudged = notJudged.stream().distinct().toList();
     }
 
     public enum Change {
@@ -56,31 +53,31 @@ public record ResourceReport(
         UNCHANGED,
         DELETED,
         /** There is nothing to compare with, or it could not be read. */
-        UNKNOWN
+        UNKNOWN;
+
+        public static Change between(ResourceId id, JsonNode before, JsonNode after) {
+            return SpecField.ofResource(id.kind(), before, after).isEmpty() ? UNCHANGED : CHANGED;
+        }
     }
 
     public static ResourceReportBuilder of(ResourceId id, Change change) {
-        return ResourceReportBuilder.builder().id(id).change(change);
+        return ResourceReportBuilder.builder().id(id).change(change).environment("");
     }
 
     public ResourceReport losing(List<Loss> more) {
-        return ResourceReportBuilder.builder(this)
-                .losses(Stream.concat(losses.stream(), more.stream()).toList())
-                .build();
+        return ResourceReportBuilder.builder(this).addLosses(more).build();
     }
 
     /** A copy with a change that a person must judge. The text begins with the field, if there is one. */
     public ResourceReport notJudging(String what) {
-        return ResourceReportBuilder.builder(this)
-                .notJudged(Stream.concat(notJudged.stream(), Stream.of(what)).distinct().toList())
-                .build();
+        return ResourceReportBuilder.builder(this).addNotJudged(what).build();
     }
 
     /** A copy that names something that was not found out, and that can matter. */
     public ResourceReport unknown(String what) {
         return ResourceReportBuilder.builder(this)
                 .change(Change.UNKNOWN)
-                .unchecked(Stream.concat(unchecked.stream(), Stream.of(what)).toList())
+                .addUnchecked(what)
                 .build();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.convert.text.Documents;
-import dev.shardwright.preview.loss.LossRule;
+import dev.shardwright.preview.Verdicts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Compares what a preview says about edits with what the workflow does with both specs. */
 class PreviewedEditsTest {
     @Test
-    void anEditWithoutALossInItsPreviewDeletesNothingMore() {
+    void anEditThatIsHarmlessInItsPreviewDeletesNothingMore() {
         Map<JsonNode, List<String>> results = new LinkedHashMap<>();
         for (String age : List.of("48h", "4w", "30d", "1mo", "1y")) {
             for (String indices : List.of("app-*", "app-2026*", "app-*, web-*")) {
@@ -38,9 +38,7 @@ class PreviewedEditsTest {
         }
         assertThat(results.values()).anyMatch(deleted -> deleted.size() == 5);
         results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(earlier.containsAll(later)
-                        || !new LossRule("IndexLifecycle", before, after)
-                                .losses()
-                                .isEmpty())
+                        || !Verdicts.isHarmless("IndexLifecycle", before, after))
                 .as("%s -> %s", before, after)
                 .isTrue()));
     }

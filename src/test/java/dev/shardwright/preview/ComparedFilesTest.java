@@ -50,7 +50,7 @@ class ComparedFilesTest {
                 arguments(
                         cluster("hibernate: true"),
                         cluster("hibernate: true", "http: {tls: {disabled: true}}"),
-                        QUIET,
+                        DISRUPTIVE,
                         "no node runs"),
                 arguments(CLUSTER, cluster("hibernate: true"), DISRUPTIVE, "search: 8 of 8 nodes stop"),
                 arguments(cluster("hibernate: true"), HEAP, QUIET, "search: 8 nodes are added"),

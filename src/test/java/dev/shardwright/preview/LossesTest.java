@@ -6,13 +6,9 @@ import static dev.shardwright.preview.PreviewFiles.compare;
 import static dev.shardwright.preview.PreviewFiles.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.command.CommandRun;
-import dev.shardwright.preview.schema.FieldEffect;
-import dev.shardwright.preview.schema.Kinds;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +38,7 @@ class LossesTest {
             SnapshotSchedule | schedule: 0 2 * * *, retention: {maxCount: 7}  | schedule: 0 * * * *, retention: {maxCount: 7} | snapshots
             SnapshotSchedule | schedule: 0 2 * * *, retention: {maxCount: 7}  | schedule: 0 3 * * *, retention: {maxCount: 9} |
             IndexLifecycle   | rules: {deleteAfter: 900d}             | rules: {deleteAfter: 9d}               | indices
-            IndexLifecycle   | rules: {deleteAfter: 30d}              | rules: {deleteAfter: 1mo}              | indices
+            IndexLifecycle   | rules: {deleteAfter: 30d}              | rules: {deleteAfter: 4w}               | indices
             IndexLifecycle   | rules: {deleteAfter: 9d}, dryRun: true | rules: {deleteAfter: 9d}               | indices
             IndexLifecycle   |                                        | rules: {deleteAfter: 9d}               | indices
             IndexLifecycle   | rules: {deleteAfter: 9d}               | rules: {deleteAfter: 1y}               |
@@ -57,7 +53,7 @@ class LossesTest {
             ElasticUser      | roles: [viewer]                        | roles: [viewer, editor]                |
             ClusterContent   | deletionPolicy: Delete, roles: {a: {}} |                                        | access
             ClusterContent   | roles: {a: {}}                         | roles: {b: {}}                         |
-            ClusterContent   | roles: {a: {}} | lifecyclePolicies: {p: {phases: {delete: {min_age: 1d, actions: {delete: {}}}}}} | indices
+            ClusterContent   | lifecyclePolicies: {p: {phases: {}}} | lifecyclePolicies: {p: {phases: {delete: {min_age: 1d, actions: {delete: {}}}}}} | indices
             SnapshotRepository | s3: {bucket: one}                    | s3: {bucket: one}, succeeds: pP7xDPcNQlC0GQSdwuquPA | snapshots
             """)
     void lossIsInTheHeadline(String kind, String before, String after, String lost) {
@@ -73,14 +69,16 @@ class LossesTest {
             template: {settings: {index.lifecycle.name: p}} | index_patterns: ['*']                   | true
             template: {lifecycle: {data_retention: 1d}}     | index_patterns: [a-*, b-*, c-*]         | true
             composed_of: [base]                             | index_patterns: c-*                     | true
-            composed_of: [base]                             | index_patterns: [a-*, b-*], priority: 9 | true
-            composed_of: [base]                             | index_patterns: [b-*]                   | false
-            composed_of: []                                 | index_patterns: ['*']                   | false
-            template: {settings: {number_of_shards: 2}}     | index_patterns: ['*']                   | false
+            composed_of: [base]                             | index_patterns: [a-*, b-*], priority: 9 | false
+            composed_of: [base]                             | index_patterns: [b-*, a-*]              | false
+            composed_of: []                                 | index_patterns: [a-*, b-*, c-*]         | false
+            template: {settings: {number_of_shards: 2}}     | index_patterns: [a-*, b-*, c-*]         | false
             """)
     void aTemplateWithALifecycleThatAppliesToMoreIndicesIsALoss(String body, String selection, boolean isLoss) {
-        String before = "indexTemplates: {t: {index_patterns: [a-*, b-*], " + body + "}}";
-        String after = "indexTemplates: {t: {" + selection + ", " + body + "}}";
+        String used = "lifecyclePolicies: {p: {phases: {delete: {min_age: 1d}}}},"
+                + " componentTemplates: {base: {template: {settings: {lifecycle.name: p}}}}, ";
+        String before = used + "indexTemplates: {t: {index_patterns: [a-*, b-*], " + body + "}}";
+        String after = used + "indexTemplates: {t: {" + selection + ", " + body + "}}";
 
         CommandRun run = compare(folder, files("ClusterContent", before), files("ClusterContent", after));
 
@@ -129,27 +127,6 @@ class LossesTest {
                                 "logs")
                         .output())
                 .contains("Deletes or overwrites volumes");
-    }
-
-    @Test
-    void eachFieldOfEachKindHasAClass() {
-        for (String kind : Kinds.names()) {
-            assertThat(fields("", Kinds.schema(Kinds.type(kind).orElseThrow()).at("/properties/spec")))
-                    .as("fields of %s, in field-effects.yaml", kind)
-                    .isNotEmpty()
-                    .allMatch(field -> FieldEffect.of(kind, field).isPresent());
-        }
-    }
-
-    private static Stream<String> fields(String path, JsonNode schema) {
-        if (schema.has("x-kubernetes-list-map-keys")) {
-            return fields(path, schema.get("items"));
-        }
-        return schema.has("properties") && !schema.has("x-kubernetes-preserve-unknown-fields")
-                ? schema.get("properties")
-                        .propertyStream()
-                        .flatMap(field -> fields(path + "." + field.getKey(), field.getValue()))
-                : Stream.of(path.substring(1));
     }
 
     private static String files(String kind, String spec) {

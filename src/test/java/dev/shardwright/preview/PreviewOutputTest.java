@@ -88,7 +88,7 @@ class PreviewOutputTest {
                  "pools": [{"pool": "data", "action": "remove", "nodes": ["search-data-4"],
                             "causes": ["spec.nodePools[data].replicas: 5 -> 4"]}],
                  "problems": [], "warnings": [], "blocked": [], "notes": [], "unchecked": [],
-                 "environment": "", "fields": [], "losses": []}"""));
+                 "environment": "", "fields": [], "notJudged": [], "harmless": [], "losses": []}"""));
     }
 
     @Test

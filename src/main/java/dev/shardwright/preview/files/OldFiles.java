@@ -19,11 +19,11 @@ import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.kibana.KibanaChange;
 import dev.shardwright.preview.kibana.KibanaState;
-import dev.shardwright.preview.loss.LossRule;
 import dev.shardwright.preview.schema.CrdCheck;
 import dev.shardwright.preview.schema.Kinds;
 import dev.shardwright.preview.schema.PodFields;
 import dev.shardwright.preview.schema.Violation;
+import dev.shardwright.preview.verdict.VerdictRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +46,7 @@ public final class OldFiles implements Baseline {
     private final Change ofOthers;
 
     private final Map<ResourceId, Manifest> ours = new LinkedHashMap<>();
+    private final Map<ResourceId, JsonNode> stored = new LinkedHashMap<>();
     private final Set<ResourceId> invalid = new HashSet<>();
     private final List<Manifest> foreign = new ArrayList<>();
     private final Resources before;
@@ -65,7 +66,9 @@ public final class OldFiles implements Baseline {
             if ((twin == null || twin.equals(manifest))
                     && CrdCheck.of(manifest.json()).isEmpty()) {
                 usable.add(manifest);
+                stored.put(manifest.id(), CrdCheck.stored(manifest.json()));
             } else {
+                stored.put(manifest.id(), manifest.json());
                 invalid.add(manifest.id());
             }
         }
@@ -93,17 +96,19 @@ public final class OldFiles implements Baseline {
         List<Manifest> all = new ArrayList<>(foreign);
         all.addAll(manifests);
         Resources after = new Resources(all, id -> !ours.containsKey(id));
+        Map<ResourceId, JsonNode> next = new LinkedHashMap<>();
+        manifests.stream().filter(Manifest::isOurs).forEach(own -> next.put(own.id(), CrdCheck.stored(own.json())));
         List<ResourceReport> reports = new ArrayList<>();
         OtherObjects others = new OtherObjects(foreign, manifests);
         for (Manifest manifest : manifests) {
             if (manifest.isOurs()) {
                 ResourceReport report = report(manifest, after);
-                if (ofOthers == Change.NEW && !hasNewCluster(manifest, after)) {
-                    report = new LossRule(
-                                    manifest.id().kind(),
-                                    oldSpec(manifest.id()),
-                                    CrdCheck.stored(manifest.json()).path("spec"))
-                            .addTo(report);
+                if (ofOthers == Change.NEW) {
+                    report = hasNewCluster(manifest, after)
+                            ? ResourceReportBuilder.builder(report)
+                                    .addHarmless("spec: added (only adds)")
+                                    .build()
+                            : new VerdictRule(manifest.id(), stored, next).addTo(report);
                 }
                 reports.add(ofOthers == Change.NEW ? others.addTo(report, manifest) : report);
             }
@@ -116,8 +121,7 @@ public final class OldFiles implements Baseline {
                                 .unknown(
                                         "what its deletion does: it is deleted, and its old manifest is not valid or has placeholders")
                         : deleted(id, after);
-                reports.add(others.addTo(
-                        new LossRule(id.kind(), oldSpec(id), MissingNode.getInstance()).addTo(report), ours.get(id)));
+                reports.add(others.addTo(new VerdictRule(id, stored, next).addTo(report), ours.get(id)));
             }
         }
         return reports;
@@ -130,13 +134,6 @@ public final class OldFiles implements Baseline {
 
     @Override
     public void close() {}
-
-    private JsonNode oldSpec(ResourceId id) {
-        Manifest old = ours.get(id);
-        return old == null
-                ? MissingNode.getInstance()
-                : (invalid.contains(id) ? old.json() : CrdCheck.stored(old.json())).path("spec");
-    }
 
     /** A cluster that starts empty has nothing to lose. A repository has its own data. */
     private boolean hasNewCluster(Manifest manifest, Resources after) {
@@ -168,7 +165,7 @@ public final class OldFiles implements Baseline {
         if (invalid.contains(id)) {
             afterInvalid(report);
         } else if (old.isPresent()) {
-            report.change(isSame(ours.get(id), manifest) ? Change.UNCHANGED : Change.CHANGED);
+            report.change(Change.between(id, stored.get(id), CrdCheck.stored(manifest.json())));
         }
         if (resource instanceof ElasticCluster cluster) {
             if (old.isPresent()) {
@@ -211,11 +208,11 @@ public final class OldFiles implements Baseline {
         if (old instanceof ElasticCluster) {
             return report;
         }
-        List<PreviewFinding> warnings = new ArrayList<>(report.warnings());
+        ResourceReportBuilder warned = ResourceReportBuilder.builder(report);
         for (Violation later : CrdCheck.ofChange(earlier.json(), STARTED, manifest.json())) {
-            warnings.add(new PreviewFinding(later.type().name(), later.message() + " (only if it has started)"));
+            warned.addWarnings(new PreviewFinding(later.type().name(), later.message() + " (only if it has started)"));
         }
-        return ResourceReportBuilder.builder(report).warnings(warnings).build();
+        return warned.build();
     }
 
     /** Nothing else happens to a resource that is refused. */
@@ -260,12 +257,5 @@ public final class OldFiles implements Baseline {
                 cluster,
                 ClusterResources.ranked(resources.repositories(cluster)),
                 name -> resources.secret(cluster, name));
-    }
-
-    private static boolean isSame(Manifest old, Manifest manifest) {
-        JsonNode one = CrdCheck.stored(old.json());
-        JsonNode other = CrdCheck.stored(manifest.json());
-        return List.of("/spec", "/metadata/labels", "/metadata/annotations").stream()
-                .allMatch(part -> one.at(part).equals(other.at(part)));
     }
 }

@@ -20,6 +20,7 @@ import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.schema.SpecField;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Finds out what a change does to the pods of a Kibana. They restart if the revision of {@link KibanaInputs} changes. */
 public record KibanaChange(KibanaState before, KibanaState after) {
@@ -95,9 +94,10 @@ public record KibanaChange(KibanaState before, KibanaState after) {
                     + text(from) + " -> " + text(to));
         }
         String revision = revision(before);
-        for (String field : changedFields()) {
-            if (!revision(withField(field)).equals(revision)) {
-                causes.add("spec." + field + ": changed");
+        ObjectNode old = JSON.valueToTree(spec(before));
+        for (SpecField field : SpecField.spec("Kibana", old, JSON.valueToTree(spec(after))).parts()) {
+            if (!revision(withField(field.name())).equals(revision)) {
+                causes.add(field.path() + ": changed");
             }
         }
         if (!revision(new KibanaState(before.kibana(), before.cluster(), after.secrets()))
@@ -122,16 +122,6 @@ public record KibanaChange(KibanaState before, KibanaState after) {
 
     private static PodUser podUserOfCluster(KibanaState state) {
         return state.cluster().map(cluster -> cluster.getSpec().podUser()).orElse(PodUser.Image);
-    }
-
-    private Set<String> changedFields() {
-        ObjectNode old = JSON.valueToTree(spec(before));
-        ObjectNode wanted = JSON.valueToTree(spec(after));
-        Set<String> fields = new TreeSet<>();
-        old.fieldNames().forEachRemaining(fields::add);
-        wanted.fieldNames().forEachRemaining(fields::add);
-        fields.removeIf(field -> old.path(field).equals(wanted.path(field)));
-        return fields;
     }
 
     /** The earlier Kibana with one field of the later one. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.content.Bodies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param written the fields that the tool has written. Only the names count
  */
 record ApplyMethod(Optional<String> manager, JsonNode written) {
-    static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static ApplyMethod of(ObjectNode live) {
@@ -52,11 +53,11 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
 
     /** The object after the apply, without the API server. Lists are replaced as a whole. */
     ObjectNode result(ObjectNode live, ObjectNode file) {
-        return merged(live, patch(file));
+        return (ObjectNode) Bodies.merged(live, patch(file));
     }
 
     /** Parses a JSON object; empty if the text is none. */
-    static Optional<ObjectNode> object(String text) {
+    private static Optional<ObjectNode> object(String text) {
         try {
             return JSON.readTree(text) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
         } catch (JsonProcessingException e) {
@@ -109,18 +110,5 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
             }
         });
         return patch;
-    }
-
-    /** Applies a merge patch, as RFC 7386 defines it. */
-    private static ObjectNode merged(JsonNode target, ObjectNode patch) {
-        ObjectNode result = target instanceof ObjectNode object ? object.deepCopy() : JSON.createObjectNode();
-        patch.forEachEntry((name, value) -> {
-            if (value.isNull()) {
-                result.remove(name);
-            } else {
-                result.set(name, value instanceof ObjectNode part ? merged(result.path(name), part) : value);
-            }
-        });
-        return result;
     }
 }

@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One of our resources before and after its manifest is applied.
@@ -78,8 +77,7 @@ record DryRun(
             return new DryRun(id, Change.NEW, live, after, findings);
         }
         describe(live.get(), file, after.get(), findings);
-        return new DryRun(
-                id, isSame(live.get(), after.get()) ? Change.UNCHANGED : Change.CHANGED, live, after, findings);
+        return new DryRun(id, Change.between(id, live.get(), after.get()), live, after, findings);
     }
 
     private static ObjectNode update(ObjectNode live, ObjectNode file, Resources kind, ApiServer api) {
@@ -144,18 +142,5 @@ record DryRun(
                 && !after.toString().equals(schema.path("default").toString())) {
             kept.add(path);
         }
-    }
-
-    private static boolean isSame(ObjectNode live, ObjectNode after) {
-        return Stream.of("/spec", "/metadata/labels", "/metadata/annotations")
-                .allMatch(part -> comparable(live.at(part)).equals(comparable(after.at(part))));
-    }
-
-    /** Numbers have several types in JSON trees. The annotation of kubectl changes with the notation of the file. */
-    private static ObjectNode comparable(JsonNode part) {
-        ObjectNode copy =
-                ApplyMethod.object(part.isObject() ? part.toString() : "{}").orElseThrow();
-        copy.remove(ApplyMethod.LAST_APPLIED);
-        return copy;
     }
 }

@@ -33,18 +33,15 @@ record DueDeletions(
         LiveNamespace namespace, KubernetesClient client, Function<String, Optional<ClusterSpec>> clusters) {
     ResourceReport addTo(ResourceReport report, DryRun run) {
         try {
-            if (run.is(SnapshotSchedule.class) && run.change() != ResourceReport.Change.UNCHANGED) {
+            if (run.is(SnapshotSchedule.class)) {
                 return snapshots(report, run);
             }
-            return run.is(IndexLifecycle.class)
-                            && report.losses().stream().anyMatch(loss -> loss.of() == Loss.Of.indices)
-                    ? indices(
-                            report,
-                            namespace
-                                    .after(run, IndexLifecycle.class)
-                                    .orElseThrow()
-                                    .getSpec())
-                    : report;
+            boolean isHarmless = report.losses().isEmpty() && report.notJudged().isEmpty();
+            if (!run.is(IndexLifecycle.class) || isHarmless) {
+                return report;
+            }
+            IndexLifecycle changed = namespace.after(run, IndexLifecycle.class).orElseThrow();
+            return changed.getSpec().rules().deleteAfter() == null ? report : indices(report, changed.getSpec());
         } catch (ApiServer.DeniedException | WaitingException e) {
             return unnamed(report, e.getMessage());
         }

@@ -1,15 +1,17 @@
 package dev.shardwright.preview.live;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecureSettingsRef;
+import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.cluster.actions.ClaimCheck;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
@@ -24,13 +26,14 @@ import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.kibana.KibanaChange;
 import dev.shardwright.preview.kibana.KibanaState;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
-import dev.shardwright.preview.loss.LossRule;
+import dev.shardwright.preview.verdict.VerdictRule;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,14 +107,28 @@ final class NamespacePreview {
             kibana(run);
         }
         ResourceReport report = run.findings().report(run.id(), run.change());
-        if (run.after().isEmpty() || !report.problems().isEmpty()) {
+        if (run.after().isEmpty() || run.change() == Change.UNCHANGED || !report.problems().isEmpty()) {
             return report;
         }
-        LossRule rule = new LossRule(
-                run.id().kind(),
-                run.before().map(json -> json.path("spec")).orElse(MissingNode.getInstance()),
-                run.after().get().path("spec"));
-        return new DueDeletions(namespace, client, this::runningCluster).addTo(rule.addTo(report), run);
+        return new DueDeletions(namespace, client, this::runningCluster).addTo(judged(report, run), run);
+    }
+
+    private ResourceReport judged(ResourceReport report, DryRun run) {
+        List<String> denied = new ArrayList<>();
+        List<DryRun> related = new ArrayList<>(List.of(run));
+        if (run.is(ClusterContent.class)) {
+            related.addAll(namespace.known(ClusterContent.class, denied::add));
+        } else if (run.is(SnapshotSchedule.class) || run.is(SnapshotRepository.class)) {
+            related.addAll(namespace.known(SnapshotSchedule.class, why -> {}));
+        }
+        Map<ResourceId, JsonNode> before = new LinkedHashMap<>();
+        Map<ResourceId, JsonNode> after = new LinkedHashMap<>();
+        for (DryRun other : related) {
+            other.before().ifPresent(json -> before.put(other.id(), json));
+            other.after().ifPresent(json -> after.put(other.id(), json));
+        }
+        return new VerdictRule(run.id(), before, after)
+                .addTo(denied.isEmpty() ? report : report.unknown("the templates of others: " + denied.getFirst()));
     }
 
     private Optional<ClusterSpec> runningCluster(String name) {

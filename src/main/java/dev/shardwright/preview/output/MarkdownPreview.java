@@ -47,7 +47,7 @@ final class MarkdownPreview {
             pool.causes()
                     .forEach(cause -> text.append("  - ").append(code(cause)).append('\n'));
         }
-        report.fields().forEach(field -> text.append(item("field", field)));
+        report.harmless().forEach(what -> text.append(item("harmless", what)));
         report.blocked().forEach(why -> text.append(item("**blocked**", why)));
         report.notes().forEach(note -> text.append(item("note", note)));
         report.unchecked().forEach(what -> text.append(item("not checked", what)));

@@ -20,7 +20,7 @@ final class TextPreview {
             report.losses().forEach(loss -> lines.add("  loss: " + loss.text()));
             report.notJudged().forEach(text -> lines.add("  not judged: " + text));
             lines.addAll(pools(report.pools()));
-            report.fields().forEach(field -> lines.add("  " + field));
+            report.harmless().forEach(text -> lines.add("  harmless: " + text));
             report.blocked().forEach(text -> lines.add("  blocked: " + text));
             report.notes().forEach(text -> lines.add("  note: " + text));
             report.warnings()

@@ -54,7 +54,7 @@ record Wording(Preview preview) {
                 switch (preview.result()) {
                     case Invalid -> "Invalid: " + count(problems(), "problem") + " must be corrected";
                     case Disruptive -> disruption();
-                    case Unknown -> "Nodes may restart, or data may go: not everything could be compared";
+                    case Unknown -> "Needs a review: not everything could be judged";
                     case NoRestart -> "Nothing restarts";
                     case Valid -> "Valid. Nothing was compared";
                 };
@@ -116,6 +116,9 @@ record Wording(Preview preview) {
         }
         if (!report.losses().isEmpty()) {
             effects.addFirst("loses " + lost(report.losses()));
+        }
+        if (!report.notJudged().isEmpty()) {
+            effects.add(count(report.notJudged().size(), "change") + " not judged");
         }
         String state = state(report, effects.isEmpty());
         if (!state.isEmpty()) {

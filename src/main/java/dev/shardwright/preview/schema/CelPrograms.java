@@ -46,6 +46,7 @@ final class CelPrograms {
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
                 .addCompilerLibraries(CelExtensions.strings())
                 .addRuntimeLibraries(CelExtensions.strings())
+                .addVar("edit", SimpleType.DYN)
                 .addVar("self", SimpleType.DYN)
                 .addVar("oldSelf", SimpleType.DYN);
         function(cel, "isURL", text -> CelUrl.parse(text).isPresent());

@@ -66,7 +66,7 @@ public final class Kinds {
                 .at("/spec/versions/0/schema/openAPIV3Schema");
     }
 
-    static JsonNode document(String file) {
+    public static JsonNode document(String file) {
         try (InputStream in = Objects.requireNonNull(Kinds.class.getResourceAsStream(file), file)) {
             return Documents.parse(new String(in.readAllBytes(), UTF_8)).list().getFirst();
         } catch (IOException e) {

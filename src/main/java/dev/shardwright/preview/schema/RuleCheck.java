@@ -1,16 +1,16 @@
 package dev.shardwright.preview.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import com.google.protobuf.NullValue;
 import dev.cel.runtime.CelEvaluationException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Evaluates the CEL rules of a CRD: either those about a value, or those about a change. */
-final class RuleCheck {
+public final class RuleCheck {
     private final boolean ofChange;
     private final List<Violation> found = new ArrayList<>();
 
@@ -27,6 +27,11 @@ final class RuleCheck {
         RuleCheck check = new RuleCheck(!before.isMissingNode());
         check.walk(resource, before, schema, "");
         return check.found;
+    }
+
+    /** Whether an expression is true. One that fails is not. */
+    public static boolean holds(String expression, Map<String, JsonNode> variables) {
+        return evaluate(expression, variables, false).equals(true);
     }
 
     private void walk(JsonNode value, JsonNode before, JsonNode schema, String path) {
@@ -49,15 +54,10 @@ final class RuleCheck {
     }
 
     private void rules(JsonNode value, JsonNode before, JsonNode schema, String path) {
-        Map<String, Object> variables = new HashMap<>();
+        Map<String, JsonNode> variables = Map.of("self", value, "oldSelf", before);
         for (JsonNode rule : schema.path("x-kubernetes-validations")) {
             String expression = rule.get("rule").asText();
-            if (expression.contains("oldSelf") != ofChange) {
-                continue;
-            }
-            variables.computeIfAbsent("self", name -> plain(value));
-            variables.computeIfAbsent("oldSelf", name -> plain(before));
-            if (!evaluate(expression, variables, false).equals(true)) {
+            if (expression.contains("oldSelf") == ofChange && !holds(expression, variables)) {
                 String field = path + rule.path("fieldPath").asText();
                 found.add(new Violation(
                         ofChange ? Violation.Type.ChangeRefused : Violation.Type.InvalidField,
@@ -67,7 +67,7 @@ final class RuleCheck {
         }
     }
 
-    private static String message(JsonNode rule, Map<String, Object> variables) {
+    private static String message(JsonNode rule, Map<String, JsonNode> variables) {
         String fixed = rule.path("message").asText();
         return rule.has("messageExpression")
                 ? evaluate(rule.get("messageExpression").asText(), variables, fixed)
@@ -76,9 +76,9 @@ final class RuleCheck {
     }
 
     /** @param ofError the result if the expression fails. The API server refuses a value for which a rule fails */
-    private static Object evaluate(String expression, Map<String, Object> variables, Object ofError) {
+    private static Object evaluate(String expression, Map<String, JsonNode> variables, Object ofError) {
         try {
-            return CelPrograms.of(expression).eval(variables);
+            return CelPrograms.of(expression).eval(Maps.transformValues(variables, RuleCheck::plain));
         } catch (CelEvaluationException e) {
             return ofError;
         }

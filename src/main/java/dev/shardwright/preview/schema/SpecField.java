@@ -1,40 +1,43 @@
 package dev.shardwright.preview.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One field of a spec with two values. A list without keys, and an object with free content, are one field.
+ * A field with two values, each of which can be a missing node.
  *
- * @param name such as {@code nodePools.heap}
+ * @param name such as {@code nodePools.heap} or {@code roles.NAME.cluster}; empty for the whole spec
  * @param path such as {@code spec.nodePools[data].heap}
+ * @param schema a missing node inside free content
  */
-public record SpecField(String kind, String name, String path, JsonNode before, JsonNode after) {
-    /** The fields in which two specs differ. Each can be a missing node. */
+public record SpecField(String name, String path, JsonNode schema, JsonNode before, JsonNode after) {
+    private static final Pattern BY_NAME =
+            Pattern.compile("\\w+(Templates|Policies|Pipelines|Mappings)|roles|indices(.NAME.aliases)?");
+
+    /** What differs in two forms of a resource: its spec, labels and annotations, except the record of kubectl. */
+    public static List<SpecField> ofResource(String kind, JsonNode before, JsonNode after) {
+        List<SpecField> fields = new ArrayList<>(List.of(spec(kind, before.path("spec"), after.path("spec"))));
+        for (String name : List.of("metadata.labels", "metadata.annotations")) {
+            String at = "/" + name.replace('.', '/');
+            fields.addAll(new SpecField(name, name, MissingNode.getInstance(), before.at(at), after.at(at)).parts());
+        }
+        fields.removeIf(field -> !field.differs() || field.name().endsWith("/last-applied-configuration"));
+        return fields;
+    }
+
+    public static SpecField spec(String kind, JsonNode before, JsonNode after) {
+        JsonNode schema = Kinds.schema(Kinds.type(kind).orElseThrow()).at("/properties/spec");
+        return new SpecField("", "spec", schema, before, after);
+    }
+
+    /** The fields in which two specs differ. An object with free content is one field. */
     public static List<SpecField> changed(String kind, JsonNode before, JsonNode after) {
-        List<SpecField> found = new ArrayList<>();
-        new SpecField(kind, "", "spec", before, after)
-                .collect(Kinds.schema(Kinds.type(kind).orElseThrow()).at("/properties/spec"), found);
-        return found;
-    }
-
-    public FieldEffect effect() {
-        return FieldEffect.of(kind, name).orElse(FieldEffect.DESTRUCTIVE);
-    }
-
-    /** The changed entries of an object with free content. */
-    public List<SpecField> entries() {
-        return Stream.of(before, after)
-                .flatMap(JsonNode::propertyStream)
-                .map(Map.Entry::getKey)
-                .distinct()
-                .map(key -> new SpecField(kind, name, path + "[" + key + "]", before.path(key), after.path(key)))
-                .filter(SpecField::differs)
-                .toList();
+        return spec(kind, before, after).leaves().toList();
     }
 
     /** A number is read as int or as long, which are not equal as nodes. */
@@ -42,37 +45,29 @@ public record SpecField(String kind, String name, String path, JsonNode before, 
         return !before.equals((one, other) -> one.toString().compareTo(other.toString()), after);
     }
 
-    private void collect(JsonNode schema, List<SpecField> into) {
-        if (!differs()) {
-            return;
-        }
-        if (schema.has(Schemas.KEYS)) {
-            Map<String, JsonNode> entries = new LinkedHashMap<>();
-            Stream.of(before, after)
-                    .flatMap(JsonNode::valueStream)
-                    .forEach(entry -> entries.put(Schemas.keyOf(schema, entry), entry));
-            entries.forEach((key, entry) -> new SpecField(
-                            kind,
-                            name,
-                            path + "[" + key + "]",
-                            Schemas.earlier(schema, entry, before),
-                            Schemas.earlier(schema, entry, after))
-                    .collect(schema.get("items"), into));
-        } else if (schema.has("properties")
-                && !Schemas.keepsUnknownFields(schema)
-                && !before.isTextual()
-                && !after.isTextual()) {
-            for (String field : Schemas.fieldNames(schema)) {
-                new SpecField(
-                                kind,
-                                Schemas.pathOf(name, field),
-                                path + "." + field,
-                                before.path(field),
-                                after.path(field))
-                        .collect(Schemas.ofField(schema, field), into);
-            }
-        } else {
-            into.add(this);
-        }
+    /** The changed fields of an object, or the changed entries of a list with keys. */
+    public List<SpecField> parts() {
+        Stream<JsonNode> sides = Stream.of(before, after);
+        Stream<SpecField> parts = schema.has(Schemas.KEYS)
+                ? sides.flatMap(JsonNode::valueStream).map(this::entry)
+                : sides.flatMap(JsonNode::propertyStream).map(Map.Entry::getKey).map(this::field);
+        return parts.filter(SpecField::differs).distinct().toList();
+    }
+
+    private SpecField entry(JsonNode entry) {
+        String at = path + "[" + Schemas.keyOf(schema, entry) + "]";
+        JsonNode old = Schemas.earlier(schema, entry, before);
+        return new SpecField(name, at, schema.get("items"), old, Schemas.earlier(schema, entry, after));
+    }
+
+    private SpecField field(String key) {
+        String inner = Schemas.pathOf(name, BY_NAME.matcher(name).matches() ? "NAME" : key);
+        String at = schema.has("properties") ? path + "." + key : path + "[" + key + "]";
+        return new SpecField(inner, at, schema.path("properties").path(key), before.path(key), after.path(key));
+    }
+
+    private Stream<SpecField> leaves() {
+        boolean isFree = Schemas.keepsUnknownFields(schema) || !(schema.has("properties") || schema.has(Schemas.KEYS));
+        return isFree || after.isTextual() ? Stream.of(this) : parts().stream().flatMap(SpecField::leaves);
     }
 }

@@ -10,7 +10,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.convert.text.Documents;
-import dev.shardwright.preview.loss.LossRule;
+import dev.shardwright.preview.Verdicts;
 import dev.shardwright.snapshot.schedule.Change.DeleteSnapshot;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
@@ -301,7 +301,7 @@ class RetentionRuleTest {
     }
 
     @Test
-    void anEditWithoutALossInItsPreviewDeletesNothingMore() {
+    void anEditThatIsHarmlessInItsPreviewDeletesNothingMore() {
         Map<JsonNode, List<Integer>> results = new LinkedHashMap<>();
         for (String count : List.of("", "maxCount: 4,", "maxCount: 9,", "maxCount: 30,")) {
             for (String age : List.of("", "maxAge: 1h,", "maxAge: 72h,", "maxAge: 1w,", "maxAge: 8d,")) {
@@ -320,9 +320,7 @@ class RetentionRuleTest {
             }
         }
         results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(earlier.containsAll(later)
-                        || !new LossRule("SnapshotSchedule", before, after)
-                                .losses()
-                                .isEmpty())
+                        || !Verdicts.isHarmless("SnapshotSchedule", before, after))
                 .as("%s -> %s", before, after)
                 .isTrue()));
     }
