@@ -39,7 +39,9 @@ specs:
 # The values of the fields whose paths end like this. Others get values of their type.
 values:
   version|check: [9.5.3, 9.5.4]
-  size|heap|memory|maxStorage: [1Gi, 2Gi]
+  heap: [512Mi, 1Gi]
+  Seconds: [60, 120]
+  size|memory|maxStorage: [1Gi, 2Gi]
   limits|requests: [{memory: 2Gi}]
   Cooldown|VolumeAfter|rotateEvery: [1h, 2h]
   After|maxAge|_age|_retention: [7d, 30d]

@@ -17,6 +17,8 @@ defaults:
   http.tls.(clientCAs|subjectAltNames|trustSecrets)|transport.trustedCAs|update.ignoreRules: []
   roles.NAME.(cluster|indices|applications): []
   retention.minCount: 1
+  clusterSettings.search.max_buckets: 65536
+  clusterSettings.cluster.max_shards_per_node: 1000
   update.minReadySeconds: 0
   update.trial: Auto
   nodePools.service.type: ClusterIP
@@ -150,6 +152,10 @@ rules:
       - {field: restoreFrom.(before|snapshot|since|schedule), unless: edit.value == null}
       - {field: schedule, is: [longerGaps]}
       - {of: SnapshotSchedule, is: [added], if: "self.template.spec.indices.exists(name, name.startsWith('-'))"}
+  - notJudged: the restored data may be incomplete, be deleted again, or be found twice
+    edits:
+      - {of: Restore, if: self.partial || self.mountedIndices == 'Skip' || self.verification == 'None'}
+      - {of: Restore, if: self.lifecyclePolicies == 'Keep' || (has(self.rename) && self.includeAliases)}
   - notJudged: it can overwrite an object that exists
     edits: [{field: "*.NAME", is: [added], if: self.existing == 'Adopt'}]
   - notJudged: the alias is on another index
@@ -160,10 +166,11 @@ rules:
     edits:
       - {field: lifecyclePolicies.NAME, is: [added], if: edit.text.contains('"delete"')}
       - {field: lifecyclePolicies.NAME.(policy|phases), is: [added, removed]}
-      - {field: indices.NAME, is: [added], if: edit.text.contains('lifecycle')}
+      - {field: (indices|componentTemplates).NAME, is: [added], if: edit.text.contains('lifecycle')}
   - notJudged: it gives full access
     edits:
       - {field: "roles|auth.grants|roleMappings.NAME(.roles)?", if: edit.text.contains('"superuser"'), is: [added, extended]}
+      - {field: transport.trustedCAs, is: [extended]}
       - {of: ElasticUser, is: [added], if: "'superuser' in self.roles"}
   - notJudged: a program acts on this key
     edits:
@@ -185,7 +192,7 @@ rules:
     edits:
       - {of: ElasticCluster|Kibana|ElasticUser|Snapshot|SnapshotSchedule|Migration, is: [added], unless: has(self.takeover)}
       - {of: SnapshotRepository, is: [added], unless: self.allowSecondWriter}
-      - {of: Restore, if: self != null, unless: has(self.rename) && self.includeAliases}
+      - {of: Restore, if: self != null}
       - {of: ClusterContent, field: clusterRef|external|deletionPolicy|existing, if: oldSelf == null}
       - {field: (lifecyclePolicies|ingestPipelines|componentTemplates|indices).NAME, is: [added], unless: edit.key.contains('@')}
       - {field: indexTemplates.NAME, is: [takesNothing], if: edit.old == null, unless: edit.text.contains('blocks')}
@@ -232,10 +239,11 @@ rules:
       - {field: drill|requireSnapshot, is: [added]}
       - {field: drill.throwAwayCluster.(replicas|storage.size|resources.*)|drill.indices, is: [raised, extended]}
       - {field: "requireSnapshot.proof|(template.spec.)?samples|update.minReadySeconds|(update.)?snapshotBeforeUpgrade", is: [raised]}
-      - {field: allowDeletionWithoutSnapshot|allowSecondWriter|update.ignoreRules, is: [lowered, reduced]}
+      - {field: allowDeletionWithoutSnapshot|allowSecondWriter|update.ignoreRules|template.spec.partial, is: [lowered, reduced]}
       - {field: update.maxUnavailable, is: [lowered], unless: edit.value == 0}
       - {field: update.trial, if: edit.value == 'Required' || edit.old == 'Never'}
       - {field: restoreFrom.ifNone, if: edit.value == 'Wait'}
+      - {field: existing, if: edit.old == 'Adopt'}
       - {field: succeeds, is: [removed]}
   - harmless: only time or speed
     edits:
@@ -243,7 +251,7 @@ rules:
       - {field: timeZone|quietHours|drill.scratchIndices.prefix|nodePools.autoscaling.scaleUpCooldown}
       - {field: drill.schedule, if: has(self.drill)}
       - {field: startingDeadlineSeconds|update.maxSurge, is: [raised]}
-      - {field: "maxBytesPerSec|(settings|repository.settings|clusterSettings).*_bytes_per_sec"}
+      - {field: "maxBytesPerSec|(settings|repository.settings|clusterSettings).*_bytes_per_sec", if: "edit.text.matches('^$|[0-9]{2}mb|gb|unlimited')"}
       - {field: "*.NAME.(template.)?settings.(index.)?(refresh_interval|*.slowlog.threshold.*)", unless: edit.text.contains('-1')}
 
   # These are not split into their fields.

@@ -104,6 +104,19 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(live("es").getMetadata().getGeneration()).hasToString(version);
     }
 
+    @Test
+    void judgesAChangeTogetherWithResourcesThatAreNotInTheFiles() {
+        String content = "---\n{apiVersion: shardwright.dev/v1alpha1, kind: ClusterContent, metadata: {name: %s},"
+                + " spec: {clusterRef: {name: es}, indexTemplates: {%s}}}\n";
+        String audit = content.formatted("audit", "audit: {index_patterns: [events-audit-*], priority: 300}");
+        String events = "events: {index_patterns: [events-*], priority: 200, template: {lifecycle: {data_retention: 7d}}}";
+        kubectl("apply", audit + content.formatted("events", events));
+
+        assertThat(only(preview(audit.replace("300", "30"))).losses()).hasSize(1);
+        assertThat(only(preview(audit.replace("300", "250"))).harmless()).hasSize(1);
+        assertThat(only(preview(audit.replace("300", "300, data_stream: {}"))).notJudged()).hasSize(1);
+    }
+
     /** The real apply that follows is the judge. */
     @ParameterizedTest
     @CsvSource({

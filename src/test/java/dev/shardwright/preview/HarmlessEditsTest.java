@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Adds, changes and removes each field of each CRD. {@code -Dedits.write=true} writes the list of what passes. */
@@ -70,7 +72,10 @@ class HarmlessEditsTest {
 
     private void compare(String kind, String path, List<JsonNode> values, UnaryOperator<JsonNode> specWith) {
         List<JsonNode> all = new ArrayList<>(values);
-        all.addFirst(UNSET);
+        if (!isRequired(kind, specWith)) {
+            all.addFirst(UNSET);
+        }
+        Map<List<Manifest>, Boolean> valid = new HashMap<>();
         List<String> harmless = new ArrayList<>();
         for (JsonNode before : all) {
             for (JsonNode after : all) {
@@ -80,7 +85,7 @@ class HarmlessEditsTest {
                 List<Manifest> old = files(kind, specWith.apply(before));
                 List<Manifest> next = files(kind, specWith.apply(after));
                 String edit = text(before) + " > " + text(after);
-                if (!isValid(old) || !isValid(next)) {
+                if (!Stream.of(old, next).allMatch(side -> valid.computeIfAbsent(side, HarmlessEditsTest::isValid))) {
                     harmless.add(edit + " ?");
                 } else if (passes(old, next)) {
                     harmless.add(edit);
@@ -90,6 +95,12 @@ class HarmlessEditsTest {
         if (!harmless.isEmpty()) {
             lines.add(kind + " " + path + ": " + String.join("; ", harmless));
         }
+    }
+
+    private static boolean isRequired(String kind, UnaryOperator<JsonNode> specWith) {
+        return files(kind, specWith.apply(UNSET)).stream()
+                .flatMap(file -> CrdCheck.of(file.json()).stream())
+                .anyMatch(violation -> violation.text().startsWith("is missing"));
     }
 
     private static boolean isValid(List<Manifest> files) {

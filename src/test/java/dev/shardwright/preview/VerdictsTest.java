@@ -141,6 +141,7 @@ class VerdictsTest {
             ingestPipelines: {p: {processors: []}} | ingestPipelines: {p: {processors: [{drop: {}}]}}         | not judged
             | componentTemplates: {c: {template: {}}}, indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}} | harmless
             | indexTemplates: {t: {index_patterns: [a-*], composed_of: [elsewhere]}}                          | not judged
+            indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}} | indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}}, componentTemplates: {c: {template: {lifecycle: {data_retention: 1d}}}} | not judged
             | existing: Adopt, roles: {r: {}}                                                                 | not judged
             """)
     void ofContent(String before, String after, String verdict) {
