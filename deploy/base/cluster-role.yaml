@@ -12,7 +12,7 @@ rules:
   - apiGroups: [shardwright.dev]
     resources: [snapshotrepositories, snapshots, restores, migrations, clustercontents]
     verbs: [get, list, watch, patch]
-  # For the runs and drills of a SnapshotSchedule, for the steps of a Migration, and before an upgrade of Kibana.
+  # For the runs and drills of a SnapshotSchedule, for the steps of a Migration, and before an upgrade.
   - apiGroups: [shardwright.dev]
     resources: [snapshots, restores]
     verbs: [create, delete]

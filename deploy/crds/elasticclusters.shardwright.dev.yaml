@@ -1754,6 +1754,55 @@ spec:
                         type: string
                     type: object
                   type: array
+                upgradeSnapshot:
+                  description: The snapshot before the current or the last upgrade
+                    of Elasticsearch.
+                  properties:
+                    finishedAt:
+                      description: When it ended (RFC 3339).
+                      type: string
+                    from:
+                      description: The version before the upgrade. It can restore
+                        the snapshot.
+                      maxLength: 20
+                      type: string
+                    message:
+                      description: "What it waits for, why there is none, or why it\
+                        \ may no longer be usable."
+                      type: string
+                    name:
+                      description: The name of the Snapshot.
+                      type: string
+                    repository:
+                      description: The name of its SnapshotRepository.
+                      maxLength: 253
+                      type: string
+                    since:
+                      description: When the snapshot became the next step of the upgrade
+                        (RFC 3339).
+                      type: string
+                    snapshot:
+                      description: The name of the snapshot in the repository.
+                      maxLength: 300
+                      type: string
+                    startedAt:
+                      description: When it started (RFC 3339). Later writes may be
+                        missing in it.
+                      maxLength: 40
+                      type: string
+                    state:
+                      description: "Pending: no node gets the new version yet. Taken:\
+                        \ the snapshot has succeeded. Skipped: the upgrade has no\
+                        \ snapshot."
+                      enum:
+                        - Pending
+                        - Skipped
+                        - Taken
+                      type: string
+                    to:
+                      description: The version after the upgrade.
+                      type: string
+                  type: object
                 version:
                   description: The lowest Elasticsearch version of the nodes in the
                     cluster.
@@ -1784,7 +1833,12 @@ spec:
               messageExpression: "'spec.version cannot be lowered to ' + self.spec.version\
                 \ + ': nodes run ' + oldSelf.status.version + ', and earlier versions\
                 \ cannot read its data; use ' + oldSelf.status.version + ' or later,\
-                \ or restore a snapshot into a new cluster'"
+                \ or restore a snapshot into a new cluster' + (has(oldSelf.status.upgradeSnapshot)\
+                \ && oldSelf.status.upgradeSnapshot.state == 'Taken' ? '. Snapshot\
+                \ ' + oldSelf.status.upgradeSnapshot.snapshot + ' in SnapshotRepository\
+                \ ' + oldSelf.status.upgradeSnapshot.repository + ' has the data of\
+                \ ' + oldSelf.status.upgradeSnapshot.from + ' from ' + oldSelf.status.upgradeSnapshot.startedAt\
+                \ : '') + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version'"
               rule: "self.spec.version == oldSelf.spec.version || !has(oldSelf.status)\
                 \ || !has(oldSelf.status.version) || !oldSelf.status.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
                 \ || !self.spec.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\

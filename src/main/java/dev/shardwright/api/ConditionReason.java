@@ -63,8 +63,8 @@ public enum ConditionReason implements Reason {
     UpgradeBlocked(
             Stalled,
             "True",
-            "`spec.version` has another major version, and the cluster cannot run it yet, or that is not known. No node was"
-                    + " changed",
+            "`spec.version` has another major version, and the cluster cannot run it yet, or that is not known. Or the"
+                    + " snapshot that `update.snapshotBeforeUpgrade` requires cannot be taken. No node was changed",
             "the message lists all obstacles, and what to do; see [upgrades](upgrade-elasticsearch.md). To stay with the"
                     + " running version, set `spec.version` back"),
     NodesFailing(
@@ -221,6 +221,11 @@ public enum ConditionReason implements Reason {
             "False",
             "before the first node is upgraded, the operator checks whether the cluster can run the new version",
             "wait a few seconds"),
+    TakingSnapshot(
+            Stalled,
+            "False",
+            "before the first node is upgraded, the operator takes a snapshot",
+            "wait. `status.upgradeSnapshot` names the Snapshot, which shows the progress"),
     KibanaRestarting(
             Stalled,
             "False",

@@ -31,7 +31,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         messageExpression =
                 "'spec.version cannot be lowered to ' + self.spec.version + ': nodes run ' + oldSelf.status.version"
                         + " + ', and earlier versions cannot read its data; use ' + oldSelf.status.version + ' or"
-                        + " later, or restore a snapshot into a new cluster'",
+                        + " later, or restore a snapshot into a new cluster' + " + ElasticCluster.WAY_BACK,
         message = "spec.version cannot be lowered: earlier versions cannot read the data; keep the version that runs,"
                 + " or restore a snapshot into a new cluster",
         fieldPath = ".spec.version")
@@ -86,6 +86,14 @@ import io.fabric8.kubernetes.model.annotation.Version;
         priority = 1)
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticClusterStatus> implements Namespaced {
+    private static final String SNAPSHOT = "oldSelf.status.upgradeSnapshot";
+
+    /** The end of the refusal of a downgrade. */
+    static final String WAY_BACK = "(has(" + SNAPSHOT + ") && " + SNAPSHOT + ".state == 'Taken' ? '. Snapshot ' + "
+            + SNAPSHOT + ".snapshot + ' in SnapshotRepository ' + " + SNAPSHOT + ".repository + ' has the data of ' + "
+            + SNAPSHOT + ".from + ' from ' + " + SNAPSHOT + ".startedAt : '')"
+            + " + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version'";
+
     /** The setting cluster.name of the nodes. Kubernetes objects are named after the resource, and not after this. */
     public String clusterName() {
         return getSpec().clusterName() != null

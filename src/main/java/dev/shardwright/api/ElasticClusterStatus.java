@@ -78,7 +78,10 @@ public record ElasticClusterStatus(
         List<FindingStatus> findings,
 
         @JsonPropertyDescription("true while the cluster is not ready only because nodes restart or start as planned.")
-        Boolean plannedChange)
+        Boolean plannedChange,
+
+        @JsonPropertyDescription("The snapshot before the current or the last upgrade of Elasticsearch.")
+        UpgradeSnapshotStatus upgradeSnapshot)
         implements HasConditions {
 
     public ElasticClusterStatus {

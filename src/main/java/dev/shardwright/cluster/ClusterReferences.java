@@ -6,11 +6,16 @@ import dev.shardwright.api.content.ClusterContentSpecBuilder;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.kubernetes.KibanaNames;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.cache.InformerConfigurations;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,6 +28,7 @@ final class ClusterReferences {
     private final ClusterResources<IndexLifecycle> lifecycles;
     private final ClusterResources<ClusterContent> contents;
     private final RunningRestores restores;
+    private final InformerEventSource<Snapshot, ElasticCluster> upgradeSnapshots;
 
     /** Creates the caches; the framework starts them. */
     ClusterReferences(EventSourceContext<ElasticCluster> context) {
@@ -31,6 +37,14 @@ final class ClusterReferences {
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
         contents = new ClusterResources<>(ClusterContent.class, context, ClusterReferences::removeBodies);
         restores = new RunningRestores(context);
+        upgradeSnapshots = new InformerEventSource<>(
+                InformerConfigurations.on(Snapshot.class, ElasticCluster.class)
+                        .withLabelSelector(Labels.BEFORE_UPGRADE_OF)
+                        .withSecondaryToPrimaryMapper(snapshot -> Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).stream()
+                                .map(name -> new ResourceID(name, snapshot.getMetadata().getNamespace()))
+                                .collect(Collectors.toSet()))
+                        .build(),
+                context);
     }
 
     /** Removes the bodies from a ClusterContent. They can have 1 MB, and need much more memory as objects. */
@@ -44,12 +58,16 @@ final class ClusterReferences {
 
     List<EventSource<?, ElasticCluster>> sources() {
         return List.of(
-                repositories.source(), kibanas.source(), lifecycles.source(), contents.source(), restores.source());
+                repositories.source(), kibanas.source(), lifecycles.source(), contents.source(), restores.source(), upgradeSnapshots);
     }
 
     /** The repositories of a cluster, in the order of their priority. */
     List<SnapshotRepository> repositories(ElasticCluster cluster) {
         return ClusterResources.ranked(repositories.of(cluster));
+    }
+
+    List<Snapshot> upgradeSnapshots(ElasticCluster cluster) {
+        return ClusterResources.ranked(upgradeSnapshots.getSecondaryResources(cluster));
     }
 
     List<Kibana> kibanas(ElasticCluster cluster) {

@@ -25,6 +25,7 @@ import dev.shardwright.cluster.observation.WatchedExternalState;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.kubernetes.OperatorSettings;
 import dev.shardwright.kubernetes.OptionalPermission;
 import dev.shardwright.kubernetes.apply.Applier;
@@ -111,6 +112,7 @@ final class ClusterWiring implements AutoCloseable {
                 new Observer(caches, externalState, deletions),
                 new LabelRepair(api, caches),
                 references::repositories,
+                references::upgradeSnapshots,
                 new ClusterCredentials(
                         caches,
                         userSecrets,
@@ -136,13 +138,13 @@ final class ClusterWiring implements AutoCloseable {
         return reconciliation;
     }
 
-    private Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now) {
+    private Plan plan(ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now) {
         List<Problem> problems = new ArrayList<>(known);
         kubernetesNodes
                 .refusal(cluster)
                 .map(message -> new Problem(ConditionReason.NotAllowed, message))
                 .ifPresent(problems::add);
-        return Planner.plan(cluster, seen, problems, now, Set.of());
+        return Planner.plan(cluster, seen, Optional.of(snapshots), problems, now, Set.of());
     }
 
     /** Stops the watches and polls for a cluster, and releases what is cached about its objects. */

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * The parts of a {@link Reconciliation} that read or change something outside of it.
  *
  * @param repositories gives the SnapshotRepositories of a cluster
+ * @param upgradeSnapshots gives the Snapshots before its upgrades
  * @param additions does the next step of spec.restoreFrom
  */
 public record ReconcileSteps(
@@ -29,6 +31,7 @@ public record ReconcileSteps(
         Observer observer,
         LabelRepair labels,
         Function<ElasticCluster, List<SnapshotRepository>> repositories,
+        Function<ElasticCluster, List<Snapshot>> upgradeSnapshots,
         CredentialsSource credentials,
         PlanExecutor executor,
         Function<ReconcileResult, StatusAdditions> additions,

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusPace;
@@ -29,7 +30,7 @@ public final class Reconciliation {
 
     public interface Planning {
         /** The plan. Must have no side effects. */
-        Plan plan(ElasticCluster cluster, Observation seen, List<Problem> known, Instant now);
+        Plan plan(ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now);
     }
 
     /** The resource that gets the result. */
@@ -66,7 +67,8 @@ public final class Reconciliation {
         // Plan.
         List<Problem> known = new ArrayList<>(credentials.problems());
         AwaitedData.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
-        Plan plan = planning.plan(cluster, seen, known, now);
+        UpgradeSnapshots snapshots = new UpgradeSnapshots(repositories, steps.upgradeSnapshots().apply(asked));
+        Plan plan = planning.plan(cluster, seen, snapshots, known, now);
 
         // Act.
         List<ApplyFailure> failures = steps.executor().act(cluster, seen, plan, credentials);

@@ -12,7 +12,7 @@ import dev.shardwright.kibana.plan.KibanaFinding;
 import dev.shardwright.kibana.plan.PodTemplateRule;
 import dev.shardwright.kibana.plan.SavedObjects;
 import dev.shardwright.kibana.plan.SettingsRule;
-import dev.shardwright.kibana.plan.UpgradeSnapshotRule;
+import dev.shardwright.kibana.plan.SnapshotWait;
 import dev.shardwright.kibana.plan.VersionRule;
 import dev.shardwright.kibana.resources.KibanaInputs;
 import dev.shardwright.kibana.resources.KibanaObjects;
@@ -148,26 +148,12 @@ final class ConfigurationRule {
     private Change change(Map<String, String> keys, boolean mustStoreKeys) {
         Optional<Secret> secret =
                 mustStoreKeys ? Optional.of(KibanaObjects.encryptionKeys(view.kibana(), keys)) : Optional.empty();
-        UpgradeSnapshotRule rule = seen.snapshot()
-                .map(due -> UpgradeSnapshotRule.decide(due.name(), due.taken(), due.repositories()))
-                .orElseGet(UpgradeSnapshotRule.Proceed::new);
-        return switch (rule) {
-            case UpgradeSnapshotRule.Proceed proceed ->
-                new Change(secret, Optional.empty(), podsOf(Optional.of(version), keys), Optional.empty());
-            case UpgradeSnapshotRule.Hold(KibanaFinding why) ->
-                new Change(secret, Optional.empty(), podsOf(view.running(), keys), Optional.of(why));
-            case UpgradeSnapshotRule.Take(String repository) -> {
-                UpgradeSnapshot due = seen.snapshot().orElseThrow();
-                KibanaFinding why = new KibanaFinding(
-                        KibanaReason.TakingSnapshot,
-                        "Snapshot " + due.name() + " saves the saved objects of Kibana before the upgrade");
-                yield new Change(
-                        secret,
-                        Optional.of(due.in(repository, view.kibana())),
-                        podsOf(view.running(), keys),
-                        Optional.of(why));
-            }
-        };
+        Optional<KibanaFinding> wait = seen.snapshot().flatMap(due -> SnapshotWait.of(due.name(), due.state()));
+        return new Change(
+                secret,
+                seen.snapshot().flatMap(due -> due.toCreate(view.kibana())),
+                podsOf(wait.isPresent() ? view.running() : Optional.of(version), keys),
+                wait);
     }
 
     private Optional<KibanaConfiguration.Pods> podsOf(Optional<ElasticVersion> allowed, Map<String, String> keys) {

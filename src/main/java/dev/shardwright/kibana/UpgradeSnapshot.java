@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.trust.UpgradeSnapshotRule;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,18 @@ record UpgradeSnapshot(String name, Optional<Snapshot> taken, List<SnapshotRepos
         return kibana.getMetadata().getName() + "-before-" + to + "-" + Digest.shortOf(upgrade);
     }
 
-    /** The object that takes it. */
-    Snapshot in(String repository, Kibana kibana) {
+    UpgradeSnapshotRule state() {
+        return UpgradeSnapshotRule.decide(taken, repositories);
+    }
+
+    /** The object that takes it; empty if it exists, or if no repository is ready. */
+    Optional<Snapshot> toCreate(Kibana kibana) {
+        return state() instanceof UpgradeSnapshotRule.Take(String repository)
+                ? Optional.of(in(repository, kibana))
+                : Optional.empty();
+    }
+
+    private Snapshot in(String repository, Kibana kibana) {
         Snapshot snapshot = new Snapshot();
         snapshot.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(kibana.getMetadata().getNamespace())

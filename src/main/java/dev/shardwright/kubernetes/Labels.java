@@ -123,6 +123,15 @@ public final class Labels {
     /** Annotation on a pod: the versions of the Secrets that changed last. Its change makes Kubernetes update the files. */
     public static final String SECRETS_CHANGED = Names.GROUP + "/secrets-changed";
 
+    /** On the Snapshot before an upgrade of Elasticsearch: the name of the ElasticCluster. */
+    public static final String BEFORE_UPGRADE_OF = Names.GROUP + "/before-upgrade-of";
+
+    /** Annotation on that Snapshot: the version before the upgrade. */
+    public static final String UPGRADE_FROM = Names.GROUP + "/upgrade-from";
+
+    /** Annotation on that Snapshot: the version after the upgrade. */
+    public static final String UPGRADE_TO = Names.GROUP + "/upgrade-to";
+
     /** On objects of a SnapshotSchedule: its name. */
     public static final String SCHEDULE = Names.GROUP + "/schedule";
 

@@ -296,6 +296,7 @@ class OwnedSettingsTest extends OperatorTest {
                     null,
                     null,
                     null,
+                    null,
                     null));
             return c;
         });

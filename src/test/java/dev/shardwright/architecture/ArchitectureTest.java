@@ -214,7 +214,7 @@ class ArchitectureTest {
             .whereLayer("connection")
             .mayOnlyAccessLayers("cluster", "recovery plan", "workflow", "elasticsearch", "kubernetes", "api")
             .whereLayer("cluster")
-            .mayOnlyAccessLayers("recovery plan", "capacity", "elasticsearch", "certificates", "kubernetes", "api")
+            .mayOnlyAccessLayers("recovery plan", "trust", "capacity", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")

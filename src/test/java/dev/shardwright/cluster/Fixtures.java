@@ -153,6 +153,7 @@ public final class Fixtures {
                 null,
                 null,
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -181,6 +182,7 @@ public final class Fixtures {
                 null,
                 null,
                 null,
+                null,
                 null));
         return cluster;
     }
@@ -201,6 +203,7 @@ public final class Fixtures {
                 sizes,
                 s.certificates(),
                 s.conditions(),
+                null,
                 null,
                 null,
                 null,

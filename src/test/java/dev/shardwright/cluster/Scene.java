@@ -12,6 +12,7 @@ import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.kubernetes.Labels;
@@ -212,8 +213,7 @@ public final class Scene {
     }
 
     public Plan plan() {
-        ElasticCluster wanted = wanted();
-        return Planner.plan(wanted, world(wanted).observe(), Fixtures.NOW);
+        return planWithout();
     }
 
     /** The plan when an earlier step of the reconcile has found that a Secret is missing. */
@@ -226,7 +226,8 @@ public final class Scene {
     /** The plan with these rules disabled. */
     public Plan planWithout(NodeRule... rules) {
         ElasticCluster wanted = wanted();
-        return Planner.plan(wanted, world(wanted).observe(), List.of(), Fixtures.NOW, Set.of(rules));
+        var withoutRepository = Optional.of(new UpgradeSnapshots(List.of(), List.of()));
+        return Planner.plan(wanted, world(wanted).observe(), withoutRepository, List.of(), Fixtures.NOW, Set.of(rules));
     }
 
     /** The observation from which the plan is computed. */

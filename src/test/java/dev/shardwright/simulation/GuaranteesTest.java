@@ -287,7 +287,7 @@ class GuaranteesTest {
         world = world(
                 SPEC,
                 false,
-                steps -> new Reconciliation(steps, (cluster, seen, known, now) -> {
+                steps -> new Reconciliation(steps, (cluster, seen, snapshots, known, now) -> {
                     throw new IllegalStateException("simulated");
                 }));
         world.operator().start();

@@ -88,7 +88,7 @@ class ScriptedStoriesTest {
     void orphanedPodsHaveToBeCounted() {
         ReconciliationFactory blind = steps -> new Reconciliation(
                 steps,
-                (cluster, seen, known, now) ->
+                (cluster, seen, snapshots, known, now) ->
                         Planner.plan(withoutPlan(cluster), withoutOrphans(seen), known, now, Set.of()));
         assertThat(ScriptRunner.run(ScriptedStory.PODS_ORPHANED_WHILE_SHRINKING, 1, blind, false)
                         .failure())
@@ -113,6 +113,7 @@ class ScriptedStoriesTest {
                         s.autoscaling(),
                         s.certificates(),
                         s.conditions(),
+                        null,
                         null,
                         null,
                         null,

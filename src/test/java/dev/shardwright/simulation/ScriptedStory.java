@@ -72,6 +72,14 @@ enum ScriptedStory {
         d.advance(120_000);
         d.apply(spec("master+data: 1"));
     }),
+    /** The user adds a node in an upgrade whose snapshot cannot be taken, and then upgrades without one. */
+    UPGRADE_WITHOUT_REPOSITORY(spec("master: 1, data: 1"), d -> {
+        String upgraded = spec("master: 1, data: 2").replace("8.19.10", "8.19.21");
+        d.settle();
+        d.apply(upgraded + "update: {snapshotBeforeUpgrade: true, trial: Never}");
+        d.awaitStalled("UpgradeBlocked");
+        d.apply(upgraded + "update: {snapshotBeforeUpgrade: false, trial: Never}");
+    }),
     /** The user adds a node while the cluster is paused. */
     SCALED_WHILE_PAUSED(spec("master: 1, data: 1"), d -> {
         d.settle();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.kibana.plan.UpgradeSnapshotRule;
+import dev.shardwright.kibana.plan.SnapshotWait;
 import dev.shardwright.trust.DoubtRule.Damage;
 import dev.shardwright.trust.DoubtRule.Reading;
 import dev.shardwright.trust.DoubtRule.Source;
@@ -140,8 +140,8 @@ class TrustRuleTest {
                 "metadata: {name: s}\nspec: {repositoryRef: {name: backups}}\nstatus: {conditions: [{type: Succeeded, status: 'True'}]}",
                 Snapshot.class);
         for (Optional<Snapshot> snapshot : List.of(Optional.<Snapshot>empty(), Optional.of(taken))) {
-            assertThat(UpgradeSnapshotRule.decide("s", snapshot, List.of(repository(doubt))))
-                    .isInstanceOf(UpgradeSnapshotRule.Hold.class)
+            assertThat(SnapshotWait.of("s", UpgradeSnapshotRule.decide(snapshot, List.of(repository(doubt)))))
+                    .get()
                     .asString()
                     .contains("are in doubt");
         }

@@ -71,6 +71,8 @@ public final class KubernetesActions {
                                     Names.bootstrap(cluster.getMetadata().getName()));
                         case KubernetesAction.DropRevision(var name) -> dropRevision(cluster, name);
                         case KubernetesAction.DropStatefulSet(var set) -> delete(set);
+                        case KubernetesAction.CreateSnapshot(var snapshot) -> create(snapshot);
+                        case KubernetesAction.CancelSnapshot(var snapshot) -> delete(snapshot);
                     });
         }
         return failures;
@@ -156,6 +158,15 @@ public final class KubernetesActions {
             pods.stream()
                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                     .forEach(pod -> patch(pod, Map.of(), Map.of(Labels.SECRETS_CHANGED, versions)));
+        }
+    }
+
+    private List<ApplyFailure> create(HasMetadata object) {
+        try {
+            api.create(object);
+            return List.of();
+        } catch (KubernetesClientException e) {
+            return List.of(ApiErrors.failure(Names.withKind(object), e));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.Trials;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
 import dev.shardwright.cluster.plan.nodes.EvictionRule;
 import dev.shardwright.cluster.plan.nodes.NodeInventory;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
  * @param evictionsAllowed whether Kubernetes may evict a node; empty if Elasticsearch was not asked yet
  * @param down the nodes whose pods have started, but in which Elasticsearch is down
  * @param snapshots what running snapshots and restores mean for the whole cluster
+ * @param upgrade the snapshot before an upgrade
  */
 public record Plan(
         BootstrapDecision bootstrap,
@@ -65,7 +67,8 @@ public record Plan(
         boolean readOnly,
         Optional<Boolean> evictionsAllowed,
         Set<String> down,
-        SnapshotRules.Hold snapshots) {
+        SnapshotRules.Hold snapshots,
+        UpgradeHold upgrade) {
 
     /** Which pods Kubernetes may evict from the pools of one PodDisruptionBudget. */
     public Evictions evictions(List<String> group) {
@@ -110,8 +113,8 @@ public record Plan(
 
     /** Whether nodes must change, but the operator may change nothing until a user does something, and all nodes run. */
     public boolean waitsForUser() {
-        boolean failedTrial = !trials.in(TrialStatus.State.Failed).isEmpty() && elasticsearchSteps.isEmpty();
-        return (!mayAct() || failedTrial)
+        boolean isHeld = !trials.in(TrialStatus.State.Failed).isEmpty() || upgrade.needsUser();
+        return (!mayAct() || (isHeld && elasticsearchSteps.isEmpty()))
                 && bootstrap.isOver()
                 && nodes.stream().allMatch(n -> n.state() == NodeCondition.State.Member)
                 && nodes.stream().anyMatch(n -> n.intent() != NodePlanStatus.Intent.Keep);
@@ -163,6 +166,7 @@ public record Plan(
                         pods,
                         ofTrials,
                         snapshots.again().stream(),
+                        upgrade.again().stream(),
                         SecureSettingsReload.deadlines(seen),
                         MoveRegistration.deadlines(seen))
                 .flatMap(moments -> moments);

@@ -13,6 +13,7 @@ import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.Trials;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
 import dev.shardwright.cluster.plan.context.VoteMarks;
 import dev.shardwright.cluster.plan.nodes.EvictionRule;
 import dev.shardwright.cluster.plan.nodes.NodeInventory;
@@ -32,6 +33,8 @@ import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TrialPlanner;
 import dev.shardwright.cluster.plan.spec.SpecRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.plan.steps.DrainPlanner;
 import dev.shardwright.cluster.plan.steps.MoveRegistration;
 import dev.shardwright.cluster.plan.steps.ShutdownPlanner;
@@ -59,6 +62,12 @@ public final class Planner {
         return plan(cluster, seen, List.of(), now, Set.of());
     }
 
+    /** The plan as if no upgrade needed a snapshot. */
+    public static Plan plan(
+            ElasticCluster cluster, Observation seen, List<Problem> known, Instant now, Set<NodeRule> off) {
+        return plan(cluster, seen, Optional.empty(), known, now, off);
+    }
+
     /**
      * The plan for one reconcile.
      *
@@ -67,7 +76,12 @@ public final class Planner {
      *     rule
      */
     public static Plan plan(
-            ElasticCluster cluster, Observation seen, List<Problem> known, Instant now, Set<NodeRule> off) {
+            ElasticCluster cluster,
+            Observation seen,
+            Optional<UpgradeSnapshots> snapshots,
+            List<Problem> known,
+            Instant now,
+            Set<NodeRule> off) {
         BootstrapDecision bootstrap = BootstrapRule.decide(BootstrapView.of(cluster, seen, now));
         Map<String, String> revisions = Revision.digests(cluster, seen.secureSettings());
         List<Problem> problems = new ArrayList<>();
@@ -89,8 +103,15 @@ public final class Planner {
                 && problems.stream().allMatch(problem -> problem.reason() == ConditionReason.CheckingUpgrade)
                 && hasTrials(cluster, bootstrap)
                 && !off.contains(NodeRule.TrialNotPassed);
-        Trials trials = tries ? TrialPlanner.plan(cluster, seen, revisions, inventory, now) : TrialPlanner.none(seen);
-        PlanContext s = new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, now);
+        Trials trials = tries ? TrialPlanner.plan(cluster, seen, revisions, forTrials(inventory, cluster, seen), now) : TrialPlanner.none(seen);
+        PlanContext unheld =
+                new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, UpgradeHold.NONE, now);
+        UpgradeHold upgrade = snapshots
+                .map(all -> UpgradeSnapshotPlanner.plan(unheld, all, () -> startsPod(unheld, off)))
+                .orElse(UpgradeHold.NONE);
+        PlanContext s = upgrade.holds()
+                ? new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, upgrade, now)
+                : unheld;
         // During a takeover, each node must be able to go back as it came, and the cluster settings belong to others.
         boolean mayChange = mayAct && !s.takesOver();
         List<VolumeReplacement> replacements = mayChange
@@ -112,6 +133,8 @@ public final class Planner {
             actions.addAll(KubernetesActionPlanner.plan(s, nodes, replacements));
             actions.addAll(VolumeAttributes.of(cluster, nodes).actions());
             actions.addAll(MetadataPlanner.plan(s, actions));
+            upgrade.create().map(KubernetesAction.CreateSnapshot::new).ifPresent(actions::add);
+            upgrade.cancel().map(KubernetesAction.CancelSnapshot::new).ifPresent(actions::add);
         }
         if (mayChange) {
             // Before the filter: an index with auto_expand_replicas drops its replicas if it excludes its whole tier.
@@ -141,7 +164,24 @@ public final class Planner {
                 isReadOnly(seen),
                 EvictionRule.allowsOne(s, mayAct ? nodes : List.of()),
                 EvictionRule.down(s),
-                SnapshotRules.hold(s));
+                SnapshotRules.hold(s),
+                upgrade);
+    }
+
+    /** Whether it is the turn of a node to get a new pod. */
+    private static boolean startsPod(PlanContext s, Set<NodeRule> off) {
+        return NodePlanner.plan(s, ignored(s.cluster(), off)).stream()
+                .anyMatch(node -> node.intent() == Intent.Create
+                        ? node.blockedBy().isEmpty()
+                        : node.intent() == Intent.Restart && node.isAboutToStop());
+    }
+
+    /** A trial needs a StatefulSet. In an upgrade, a deleted one is created only after steps that wait for the trials. */
+    private static List<NodeView> forTrials(List<NodeView> nodes, ElasticCluster cluster, Observation seen) {
+        boolean upgrades = !seen.versions().equals(Set.of(cluster.getSpec().version()));
+        return nodes.stream()
+                .filter(node -> !upgrades || seen.statefulSet(node.pool()).isPresent())
+                .toList();
     }
 
     private static boolean hasTrials(ElasticCluster cluster, BootstrapDecision bootstrap) {

@@ -19,6 +19,7 @@ enum StatusCheck {
     Trial(
             Kind.CAUSE,
             report -> Finding.of(TrialReport.failure(report.plan().trials().toStatus()))),
+    UpgradeSnapshot(Kind.CAUSE, UpgradeFindings::held),
     RefusedRequest(Kind.CAUSE_OF_OUTAGE, RefusedRequests::of),
     RefusedStep(Kind.CAUSE, report -> Finding.of(FailedStep.problem(report.seen(), report.plan()))),
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
@@ -49,6 +50,7 @@ enum StatusCheck {
     PendingPod(Kind.WAIT, KubernetesWaits::pending),
     Disruption(Kind.WAIT, Outage::current),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
+    SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),
     Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
     Credentials(Kind.ADVICE, report -> report.credentials().warnings().stream()
             .map(warning -> Finding.now(

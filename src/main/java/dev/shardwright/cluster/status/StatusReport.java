@@ -66,7 +66,8 @@ public final class StatusReport {
                 report.additions().recovery().orElse(null),
                 report.additions().recoveryPoint().orElse(null),
                 findings.toStatus(),
-                PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null);
+                PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null,
+                report.plan().upgrade().status().orElse(null));
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.backup;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.trust.RepositoryReadiness;
 import dev.shardwright.workflow.WaitingException;
@@ -53,8 +54,11 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
         return repository;
     }
 
-    /** Checks that no node is being restarted or removed. */
+    /** Checks that no node is being restarted or removed. The restarts of an upgrade wait for its own snapshot. */
     void checkNodes(Instant now) {
+        if (Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).isPresent()) {
+            return;
+        }
         Instant created = Timestamps.created(snapshot);
         Optional<String> changing = references.changing(snapshot);
         if (changing.isPresent() && now.isBefore(created.plus(MAX_WAIT))) {

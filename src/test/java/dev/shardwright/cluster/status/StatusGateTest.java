@@ -90,6 +90,7 @@ class StatusGateTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -157,6 +158,7 @@ class StatusGateTest {
                 List.of(),
                 List.of(),
                 List.of(condition),
+                null,
                 null,
                 null,
                 null,

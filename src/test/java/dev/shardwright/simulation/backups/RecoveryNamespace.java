@@ -136,6 +136,7 @@ public final class RecoveryNamespace extends NoKubernetes implements RepositoryS
                 steps.observer(),
                 steps.labels(),
                 cluster -> list(SimResource.NAMESPACE),
+                steps.upgradeSnapshots(),
                 steps.credentials(),
                 steps.executor(),
                 result -> backups.follow(result, list(SimResource.NAMESPACE)),

@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.HashMap;
 
@@ -59,6 +61,7 @@ final class ShallowCopy {
                     case PodDisruptionBudget o ->
                         new PodDisruptionBudget(o.getApiVersion(), o.getKind(), meta(o), o.getSpec(), o.getStatus());
                     case NetworkPolicy o -> new NetworkPolicy(o.getApiVersion(), o.getKind(), meta(o), o.getSpec());
+                    case CustomResource<?, ?> o -> Serialization.clone(o);
                     default -> throw new IllegalArgumentException("not simulated: " + object.getKind());
                 };
         return (T) copy;

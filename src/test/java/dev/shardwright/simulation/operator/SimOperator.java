@@ -3,6 +3,8 @@ package dev.shardwright.simulation.operator;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.ClusterState;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.cluster.ReconcileSteps;
@@ -113,7 +115,8 @@ public final class SimOperator {
                     clock,
                     new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations),
                     new LabelRepair(new UnlabelledObjects(store, kubernetes), informers),
-                    cluster -> List.of(),
+                    cluster -> store.list(SnapshotRepository.class),
+                    cluster -> store.list(Snapshot.class),
                     this::credentials,
                     executor,
                     result -> StatusAdditions.NONE,

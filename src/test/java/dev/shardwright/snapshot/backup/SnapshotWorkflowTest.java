@@ -18,6 +18,7 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.CarriedCounts;
@@ -367,6 +368,14 @@ class SnapshotWorkflowTest {
         world.runFor(25);
         assertThat(world.succeeded().getReason()).isEqualTo("ClusterChanging");
         assertThat(world.starts).isEmpty();
+    }
+
+    @Test
+    void theSnapshotBeforeAnUpgradeDoesNotWaitForTheRestartsThatWaitForIt() {
+        world.resource.getMetadata().setLabels(Map.of(Labels.BEFORE_UPGRADE_OF, "es"));
+        blockStart("changing");
+        world.runFor(25);
+        assertThat(world.starts).hasSize(1);
     }
 
     @Test

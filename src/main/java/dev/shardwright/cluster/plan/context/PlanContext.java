@@ -37,6 +37,7 @@ public final class PlanContext {
     private final List<Problem> problems;
     private final Map<String, NodeView> nodes = new LinkedHashMap<>();
     private final Trials trials;
+    private final UpgradeHold upgrade;
     private final Instant now;
     private final Optional<Known> facts;
     private final ShardTable shards;
@@ -46,7 +47,7 @@ public final class PlanContext {
     private TierRemoval tierRemoval; // computed when needed
     private List<List<String>> rolesInTiers; // computed when needed
 
-    /** A context without trials. */
+    /** A context without trials, and without a snapshot before an upgrade. */
     public PlanContext(
             ElasticCluster cluster,
             Observation seen,
@@ -55,7 +56,7 @@ public final class PlanContext {
             List<Problem> problems,
             List<NodeView> nodes,
             Instant now) {
-        this(cluster, seen, revisions, bootstrap, problems, nodes, Trials.NONE, now);
+        this(cluster, seen, revisions, bootstrap, problems, nodes, Trials.NONE, UpgradeHold.NONE, now);
     }
 
     public PlanContext(
@@ -66,8 +67,10 @@ public final class PlanContext {
             List<Problem> problems,
             List<NodeView> nodes,
             Trials trials,
+            UpgradeHold upgrade,
             Instant now) {
         this.trials = trials;
+        this.upgrade = upgrade;
         this.cluster = cluster;
         this.seen = seen;
         this.revisions = revisions;
@@ -115,6 +118,10 @@ public final class PlanContext {
 
     public Trials trials() {
         return trials;
+    }
+
+    public UpgradeHold upgrade() {
+        return upgrade;
     }
 
     public Instant now() {

@@ -53,12 +53,12 @@ public final class PoolSizes {
             Optional<Integer> existing = existing(pool.name(), cluster, s.seen());
             boolean first = s.seen().statefulSets().isEmpty() || mayElect(pool, s);
             int more = Math.max(0, TakeoverRules.startable(pool, s) - existing.orElse(0));
-            boolean onTrial = s.trials().holds(pool.name());
+            boolean waits = s.trials().holds(pool.name()) || s.upgrade().holds();
             int allowed = first ? more : Math.clamp(room, 0, more);
-            if (onTrial) {
+            if (waits) {
                 allowed = 0;
             }
-            boolean held = onTrial || isHeld(pool, s);
+            boolean held = waits || isHeld(pool, s);
             if (held && s.seen().statefulSet(pool.name()).isEmpty()) {
                 continue;
             }
@@ -72,7 +72,8 @@ public final class PoolSizes {
                 .sorted()
                 .forEach(pool -> {
                     int size = existing(pool, cluster, s.seen()).orElse(0);
-                    Optional<NodePool> repaired = RemovedPools.toRepair(pool, size, s);
+                    Optional<NodePool> repaired =
+                            s.upgrade().holds() ? Optional.empty() : RemovedPools.toRepair(pool, size, s);
                     targets.add(target(pool, repaired, size - top(pool, size, s, removable), s));
                 });
         return List.copyOf(targets);

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.objects;
 
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.cluster.plan.problems.EmptyVolumes;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.kubernetes.Labels;
@@ -49,4 +50,10 @@ public sealed interface KubernetesAction {
 
     /** Deletes the StatefulSet of a pool that was removed from the spec and has no nodes left. */
     record DropStatefulSet(StatefulSet set) implements KubernetesAction {}
+
+    /** Creates the Snapshot before an upgrade. */
+    record CreateSnapshot(Snapshot snapshot) implements KubernetesAction {}
+
+    /** Deletes exactly this version of a Snapshot that has not started. */
+    record CancelSnapshot(Snapshot snapshot) implements KubernetesAction {}
 }

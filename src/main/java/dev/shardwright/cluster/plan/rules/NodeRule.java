@@ -8,6 +8,7 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +30,9 @@ public enum NodeRule {
 
     /** The trials of all changed pod templates must have passed, or be impossible. */
     TrialNotPassed(Set.of(Create, Restart, Remove), TrialPlanner::trialNotPassed),
+
+    /** Before the first node gets a new version, the snapshot of update.snapshotBeforeUpgrade must have succeeded. */
+    SnapshotNotTaken(Set.of(Create, Restart), UpgradeHold::blocker),
 
     /** There must be fewer than update.maxSurge nodes above the required number; else an old node is removed first. */
     MaxSurgeReached(Set.of(Create), GeneralRules::maxSurgeReached),
@@ -133,6 +137,7 @@ public enum NodeRule {
                     Stalled,
                     VolumeNotMoved,
                     TrialNotPassed,
+                    SnapshotNotTaken,
                     MaxSurgeReached,
                     ClusterNotFormed,
                     HigherOrdinalNotDraining,

@@ -115,7 +115,8 @@ final class ImageRule {
         ImageName.in(pod).ifPresent(image -> known.add(new Known(ImageName.of(image), version)));
     }
 
-    private static Optional<String> reported(Pod pod, Observation seen) {
+    /** The version that the node in this pod reports. */
+    static Optional<String> reported(Pod pod, Observation seen) {
         ObjectMeta metadata = pod.getMetadata();
         return seen.elasticsearch().known().stream()
                 .flatMap(known -> known.nodes().stream())

@@ -172,6 +172,7 @@ public enum SpecRule {
         String ofImage = ImageRule.falseVersions(seen).isEmpty()
                 ? ""
                 : ". Nodes got their version from spec.image: keep version and image the same";
+        String wayBack = running.stream().anyMatch(v -> v.compareTo(wanted.get()) > 0) ? LastUpgrade.wayBack(cluster) : "";
         // Nodes cannot go back, so the order of releases never stops an upgrade that has begun.
         boolean begun = Stream.concat(
                         running.stream(), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))
@@ -180,7 +181,7 @@ public enum SpecRule {
                 .map(v -> begun ? VersionPath.incompatibility(v, wanted.get()) : VersionPath.refusal(v, wanted.get()))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(message -> List.of(invalid("spec.version: " + message + ofImage)))
+                .map(message -> List.of(invalid("spec.version: " + message + ofImage + wayBack)))
                 .orElse(List.of());
     }
 

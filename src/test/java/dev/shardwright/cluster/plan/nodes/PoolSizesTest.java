@@ -118,6 +118,7 @@ class PoolSizesTest {
                 null,
                 null,
                 null,
+                null,
                 null));
         Observation nothing = new World(cluster).observe();
         assertThat(PoolSizes.existing("data", cluster, nothing)).contains(4);

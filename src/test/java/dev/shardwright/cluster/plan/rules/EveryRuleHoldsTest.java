@@ -41,6 +41,11 @@ class EveryRuleHoldsTest {
         cases.put(NodeRule.TakeoverInProgress, new Case(restart().with(TAKEOVER), "es-data-2"));
         cases.put(NodeRule.TrialNotPassed, new Case(restart().with("update: {trial: Auto}"), "es-data-2"));
         cases.put(
+                NodeRule.SnapshotNotTaken,
+                new Case(
+                        restart().version("8.19.4", "8.19.21").with("update: {snapshotBeforeUpgrade: true}"),
+                        "es-data-2"));
+        cases.put(
                 NodeRule.MaxSurgeReached,
                 new Case(
                         Scene.running(MASTERS, "old 3 data")

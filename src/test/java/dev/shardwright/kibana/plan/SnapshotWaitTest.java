@@ -6,20 +6,21 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.trust.UpgradeSnapshotRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class UpgradeSnapshotRuleTest {
+class SnapshotWaitTest {
     private static final SnapshotRepository READY = repository("good", false, "True");
     private static final SnapshotRepository BROKEN = repository("broken", false, "False");
     private static final SnapshotRepository READ_ONLY = repository("copy", true, "True");
 
     @Test
     void upgradesWithoutARepositoryToWriteTo() {
-        assertThat(decide(null)).isEqualTo(new UpgradeSnapshotRule.Proceed());
-        assertThat(decide(null, READ_ONLY)).isEqualTo(new UpgradeSnapshotRule.Proceed());
+        assertThat(SnapshotWait.of("s", decide(null))).isEmpty();
+        assertThat(SnapshotWait.of("s", decide(null, READ_ONLY))).isEmpty();
     }
 
     @Test
@@ -37,7 +38,7 @@ class UpgradeSnapshotRuleTest {
         assertThat(reason(decide("Unknown", READY))).isEqualTo(KibanaReason.TakingSnapshot);
         assertThat(reason(decide("", READY))).isEqualTo(KibanaReason.TakingSnapshot);
         assertThat(reason(decide("False", READY))).isEqualTo(KibanaReason.SnapshotFailed);
-        assertThat(decide("True", READY)).isEqualTo(new UpgradeSnapshotRule.Proceed());
+        assertThat(SnapshotWait.of("s", decide("True", READY))).isEmpty();
     }
 
     /** @param snapshot the status of its condition Succeeded; empty without a status, null without a Snapshot */
@@ -50,11 +51,11 @@ class UpgradeSnapshotRuleTest {
                                         : "status: {conditions: [{type: Succeeded, status: '" + succeeded
                                                 + "', message: why}]}"),
                         Snapshot.class));
-        return UpgradeSnapshotRule.decide("s", taken, List.of(repositories));
+        return UpgradeSnapshotRule.decide(taken, List.of(repositories));
     }
 
     private static Reason reason(UpgradeSnapshotRule rule) {
-        return ((UpgradeSnapshotRule.Hold) rule).why().reason();
+        return SnapshotWait.of("s", rule).orElseThrow().reason();
     }
 
     private static SnapshotRepository repository(String name, boolean readOnly, String ready) {

@@ -1,0 +1,69 @@
+package dev.shardwright.cluster.plan.spec;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus.State;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.trust.UpgradeSnapshotRule;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The snapshot before the last upgrade that a node has begun. Such an upgrade is never held. */
+final class LastUpgrade {
+    private LastUpgrade() {}
+
+    static Optional<UpgradeSnapshotStatus> stored(ElasticCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus()).map(ElasticClusterStatus::upgradeSnapshot);
+    }
+
+    /** After a revert, and after the loss of the status, the Snapshots show it. */
+    static UpgradeHold of(PlanContext s, UpgradeSnapshots snapshots) {
+        Predicate<UpgradeSnapshotStatus> hasBegun = status -> PendingUpgrade.hasLeft(status.from(), s.cluster(), s.seen());
+        Optional<UpgradeSnapshotStatus> newest =
+                s.bootstrap().uuid().stream().flatMap(snapshots::takenOf).filter(hasBegun).findFirst();
+        Optional<UpgradeSnapshotStatus> stored = stored(s.cluster()).filter(hasBegun);
+        Optional<UpgradeSnapshotStatus> last = stored.map(status -> status.state() == State.Pending ? ended(status, newest) : status)
+                .or(() -> newest)
+                .map(status -> status.state() == State.Taken ? checked(status, snapshots) : status);
+        // It would have data of the new version, under a name that promises the earlier one.
+        Optional<Snapshot> tooLate = stored.filter(status -> status.state() != State.Taken).stream()
+                .flatMap(status -> snapshots.attempts(s.cluster(), status).stream())
+                .filter(snapshot -> !snapshot.hasFinished()
+                        && (snapshot.getStatus() == null || snapshot.getStatus().uuid() == null))
+                .findFirst();
+        return new UpgradeHold(last, false, Optional.empty(), tooLate, Optional.empty());
+    }
+
+    /** The end of the refusal of a downgrade. */
+    static String wayBack(ElasticCluster cluster) {
+        return stored(cluster)
+                        .filter(status -> status.state() == State.Taken)
+                        .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository " + status.repository()
+                                + " has the data of " + status.from() + " from " + status.startedAt())
+                        .orElse("")
+                + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version";
+    }
+
+    private static UpgradeSnapshotStatus ended(UpgradeSnapshotStatus pending, Optional<UpgradeSnapshotStatus> newest) {
+        return newest.filter(taken -> taken.from().equals(pending.from()))
+                .orElseGet(() -> pending.toBuilder()
+                        .state(State.Skipped)
+                        .message("a node got the new version before a snapshot had succeeded")
+                        .build());
+    }
+
+    private static UpgradeSnapshotStatus checked(UpgradeSnapshotStatus taken, UpgradeSnapshots snapshots) {
+        String doubt =
+                switch (snapshots.named(taken.name()).map(snapshots::stateOf).orElse(null)) {
+                    case null -> "its Snapshot was deleted. The repository still has it, unless deletionPolicy was Delete";
+                    case UpgradeSnapshotRule.Failed(String why) -> why;
+                    case UpgradeSnapshotRule.NotTrusted(String why) -> Conditions.shortened(why);
+                    default -> null;
+                };
+        return taken.toBuilder().message(doubt).build();
+    }
+}

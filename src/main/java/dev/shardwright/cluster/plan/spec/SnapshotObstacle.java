@@ -1,0 +1,120 @@
+package dev.shardwright.cluster.plan.spec;
+
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.trust.TrustRule;
+import dev.shardwright.trust.UpgradeSnapshotRule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Why the snapshot before an upgrade cannot start.
+ *
+ * @param lasts false if the state is not known yet, or is likely to end by itself
+ */
+record SnapshotObstacle(String message, boolean lasts) {
+    /** After the start of a node, shards are assigned and repositories are verified within this time. */
+    private static final Duration AFTER_START = Duration.ofMinutes(1);
+
+    /** The result is empty only if the choice is a repository. */
+    static Optional<SnapshotObstacle> of(PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
+        if (choice instanceof UpgradeSnapshotRule.NoRepository) {
+            return obstacle("the cluster has no writable SnapshotRepository", true);
+        }
+        return ofCluster(s).or(() -> ofRepositories(s, choice, repositories));
+    }
+
+    private static Optional<SnapshotObstacle> ofCluster(PlanContext s) {
+        if (s.takesOver()) {
+            return obstacle("spec.takeover is set", true);
+        }
+        if (s.cluster().getSpec().hibernate()) {
+            return obstacle("spec.hibernate is true. With false, the nodes start with the version that they had", true);
+        }
+        Optional<ClusterHealth> health =
+                s.seen().elasticsearch().fresh(s.now(), BootstrapView.FRESH).map(ElasticsearchFacts.Known::health);
+        if (health.isEmpty() || !s.bootstrap().isOver()) {
+            return obstacle("Elasticsearch does not answer", !isUnasked(s) && members(s).anyMatch(node -> staysDown(node, s)));
+        }
+        if (health.get().status() == ClusterHealth.Status.RED) {
+            return obstacle("the health of the cluster is red", !hasStartingNode(s) && health.get().initializingShards() == 0);
+        }
+        return members(s)
+                .filter(node -> node.member().isPresent() && node.condition().state() == NodeCondition.State.Leaving)
+                .findFirst()
+                .flatMap(node -> obstacle("node " + node.name() + " is stopping", false));
+    }
+
+    /** Whether the operator has just started, and its first request is under way. */
+    static boolean isUnasked(PlanContext s) {
+        return s.seen().elasticsearch().equals(ElasticsearchFacts.NONE)
+                && !s.seen().statefulSets().isEmpty();
+    }
+
+    private static Optional<SnapshotObstacle> ofRepositories(
+            PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
+        List<SnapshotRepository> writable =
+                repositories.stream().filter(r -> !r.getSpec().readOnly()).toList();
+        if (choice instanceof UpgradeSnapshotRule.Unusable(String why)) {
+            return obstacle(why, !hasStartingNode(s) && writable.stream().noneMatch(SnapshotObstacle::isBeingChecked));
+        }
+        return writable.stream()
+                .filter(SnapshotObstacle::wasEdited)
+                .map(repository -> repository.getMetadata().getName())
+                .filter(name -> choice.equals(new UpgradeSnapshotRule.Take(name)))
+                .findFirst()
+                .flatMap(name -> obstacle("the change of SnapshotRepository " + name + " is not checked yet", false));
+    }
+
+    /** Keys that the nodes load at their next start never arrive, because that start waits for the snapshot. */
+    private static boolean isBeingChecked(SnapshotRepository repository) {
+        boolean needsRestart = Conditions.find(repository, "Ready")
+                .filter(ready -> SnapshotReason.ClusterChanging.isOf(ready) || SnapshotReason.UnknownClient.isOf(ready))
+                .isPresent();
+        return wasEdited(repository)
+                || (TrustRule.ofNext(repository).level() == TrustRule.Level.Unchecked
+                        && !Conditions.isTrue(repository, "Stalled")
+                        && !needsRestart);
+    }
+
+    private static boolean wasEdited(SnapshotRepository repository) {
+        return Conditions.find(repository, "Ready")
+                .filter(ready -> !Objects.equals(ready.getObservedGeneration(), repository.getMetadata().getGeneration()))
+                .isPresent();
+    }
+
+    private static boolean hasStartingNode(PlanContext s) {
+        return members(s)
+                .filter(node -> !staysDown(node, s))
+                .anyMatch(node -> !node.isUp()
+                        || node.pod()
+                                .flatMap(pod -> NodeCondition.changed("Ready", pod))
+                                .filter(s.now().minus(AFTER_START)::isBefore)
+                                .isPresent());
+    }
+
+    /** A deleted StatefulSet could only be created with the new version. */
+    private static boolean staysDown(NodeView node, PlanContext s) {
+        return node.pod().isPresent()
+                ? node.fails() && node.idle()
+                : node.fails() || s.seen().statefulSet(node.pool()).isEmpty();
+    }
+
+    private static Stream<NodeView> members(PlanContext s) {
+        return s.nodes().stream().filter(NodeView::hasBeenMember);
+    }
+
+    private static Optional<SnapshotObstacle> obstacle(String message, boolean lasts) {
+        return Optional.of(new SnapshotObstacle(message, lasts));
+    }
+}

@@ -1,0 +1,238 @@
+package dev.shardwright.cluster.plan.spec;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus.State;
+import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.trust.UpgradeSnapshotRule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides whether an upgrade waits for a snapshot. The status has the begin of the wait before a Snapshot is created, and
+ * the name of the Snapshot follows from it. So a restarted operator finds the same Snapshot, and a new wait gets a new one.
+ */
+public final class UpgradeSnapshotPlanner {
+    /** The longest wait for a cluster or a repository whose state is not known. */
+    private static final Duration UNKNOWN = Duration.ofMinutes(10);
+
+    /** If no node has the new version this long after a result, there is a new attempt. */
+    private static final Duration VALID = Duration.ofHours(1);
+
+    /** Other snapshots hold the restart of a node as long. */
+    private static final Duration LONGEST_RUN = Duration.ofHours(12);
+
+    /** The attempts for a snapshot that is not required. The first can fail because a pod was evicted. */
+    private static final int OPTIONAL_ATTEMPTS = 2;
+
+    /** The minutes after each failure. The last value is repeated. */
+    private static final List<Integer> PAUSES = List.of(1, 4, 16, 60, 360);
+
+    private static final Duration RECHECK = Duration.ofSeconds(30);
+
+    private final PlanContext s;
+    private final UpgradeSnapshots snapshots;
+    private final PendingUpgrade upgrade;
+    private final Optional<UpgradeSnapshotStatus> stored;
+    private final Optional<Instant> since;
+    private final List<Snapshot> attempts;
+
+    private UpgradeSnapshotPlanner(PlanContext s, UpgradeSnapshots snapshots, PendingUpgrade upgrade) {
+        this.s = s;
+        this.snapshots = snapshots;
+        this.upgrade = upgrade;
+        this.stored = LastUpgrade.stored(s.cluster()).filter(upgrade::isOf);
+        Optional<UpgradeSnapshotStatus> current = stored.filter(status -> !isOutdated(status));
+        this.since = current.flatMap(status -> Timestamps.parse(status.since()));
+        this.attempts = current.map(status -> snapshots.attempts(s.cluster(), status)).orElse(List.of());
+    }
+
+    /** @param startsPod whether a node would get a new pod now, if nothing waited for the snapshot */
+    public static UpgradeHold plan(PlanContext s, UpgradeSnapshots snapshots, BooleanSupplier startsPod) {
+        return PendingUpgrade.of(s.cluster(), s.seen())
+                .map(upgrade -> new UpgradeSnapshotPlanner(s, snapshots, upgrade).decide(startsPod))
+                .orElseGet(() -> LastUpgrade.of(s, snapshots));
+    }
+
+    /** Where a snapshot would be taken now. The repository of spec.restoreFrom comes first. */
+    public static UpgradeSnapshotRule choice(ElasticCluster cluster, List<SnapshotRepository> repositories) {
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        return UpgradeSnapshotRule.decide(
+                Optional.empty(),
+                repositories.stream()
+                        .sorted(Comparator.comparing(repository -> from == null || !from.names(repository)))
+                        .toList());
+    }
+
+    private boolean isOutdated(UpgradeSnapshotStatus status) {
+        Optional<Snapshot> snapshot = snapshots.named(status.name());
+        if (snapshot.isEmpty()) {
+            boolean wasDeleted = status.name() != null;
+            return wasDeleted || (status.state() == State.Skipped && isOld(Timestamps.parse(status.since())));
+        }
+        return status.state() == State.Skipped && isOld(end(snapshot.get()));
+    }
+
+    private UpgradeHold decide(BooleanSupplier startsPod) {
+        if (Boolean.FALSE.equals(s.cluster().getSpec().update().snapshotBeforeUpgrade())) {
+            return was(State.Taken) ? UpgradeHold.reporting(stored) : withoutClock(skipped("spec.update.snapshotBeforeUpgrade is false"));
+        }
+        // An upgrade that another rule blocks for days must not take a snapshot every hour.
+        boolean wasReleased = (was(State.Taken) || (was(State.Skipped) && !isRequired()))
+                && s.seen().versions().contains(upgrade.to().toString());
+        if (wasReleased && !startsPod.getAsBoolean()) {
+            return UpgradeHold.reporting(stored);
+        }
+        if (attempts.isEmpty()) {
+            return start(since.orElse(s.now()));
+        }
+        Snapshot last = attempts.getLast();
+        String name = Names.withKind(last);
+        return switch (snapshots.stateOf(last)) {
+            case UpgradeSnapshotRule.Taken() -> isOld(end(last)) ? renewal() : result(status(State.Taken, null));
+            case UpgradeSnapshotRule.Failed(String why) -> retry(last, name + " has failed: " + why);
+            case UpgradeSnapshotRule.NotTrusted(String why) -> retry(last, name + " may not be usable: " + why);
+            default -> running(last, name);
+        };
+    }
+
+    private UpgradeHold running(Snapshot snapshot, String name) {
+        if (Conditions.isTrue(snapshot, "Stalled")) {
+            return impossible(name + " is stalled: "
+                    + Conditions.find(snapshot, "Stalled").orElseThrow().getMessage());
+        }
+        return s.now().isAfter(Timestamps.created(snapshot).plus(LONGEST_RUN))
+                ? impossible(name + " has not ended in " + LONGEST_RUN.toHours() + " hours")
+                : waiting(name + " saves the cluster");
+    }
+
+    private UpgradeHold retry(Snapshot failed, String why) {
+        if (!isRequired() && attempts.size() >= OPTIONAL_ATTEMPTS) {
+            return skipped(why);
+        }
+        Instant due = end(failed)
+                .orElse(Timestamps.created(failed))
+                .plus(Duration.ofMinutes(PAUSES.get(Math.min(attempts.size(), PAUSES.size()) - 1)));
+        if (!s.now().isBefore(due)) {
+            return start(due);
+        }
+        String message = why + ". The next attempt is at " + Timestamps.text(due) + ", or when you delete this Snapshot";
+        return hold(status(State.Pending, message), isRequired(), Optional.empty());
+    }
+
+    private UpgradeHold start(Instant due) {
+        UpgradeSnapshotRule choice = choice(s.cluster(), snapshots.repositories());
+        Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.repositories());
+        // An optional snapshot is given up only at its turn, because the obstacle can end until then.
+        if (obstacle.filter(SnapshotObstacle::lasts).isPresent()
+                && (isNextStep() || isRequired() || choice instanceof UpgradeSnapshotRule.NoRepository)) {
+            return withoutClock(impossible(obstacle.get().message()));
+        }
+        if (!isNextStep()) {
+            return withoutClock(result(status(State.Pending, "it is taken when the nodes run, and the upgrade can start")));
+        }
+        boolean isLate = s.now().isAfter(due.plus(UNKNOWN)) && !SnapshotObstacle.isUnasked(s);
+        if (obstacle.isPresent()) {
+            return isLate ? impossible(obstacle.get().message()) : waiting(obstacle.get().message());
+        }
+        return create(((UpgradeSnapshotRule.Take) choice).repository(), isLate);
+    }
+
+    /** A status with a repository and without a name shows that the creation was tried. */
+    private UpgradeHold create(String repository, boolean isLate) {
+        UpgradeSnapshotStatus status = status(State.Pending, "its Snapshot is being created").toBuilder()
+                .repository(repository)
+                .build();
+        if (isLate && !isRequired() && attempts.isEmpty()) {
+            return stored.map(UpgradeSnapshotStatus::repository).isEmpty()
+                    ? renewal()
+                    : result(status.toBuilder()
+                            .state(State.Skipped)
+                            .message("the API server has not accepted its Snapshot")
+                            .build());
+        }
+        return hold(
+                status,
+                false,
+                since.flatMap(any -> s.bootstrap().uuid())
+                        .map(uuid -> snapshots.next(s.cluster(), uuid, status, repository)));
+    }
+
+    /** The later the snapshot is, the fewer writes it lacks. */
+    private boolean isNextStep() {
+        ElasticClusterSpec spec = s.cluster().getSpec();
+        return s.problems().isEmpty() && !spec.paused() && !spec.hibernate() && s.trials().havePassed();
+    }
+
+    /** This time does not count for {@link #UNKNOWN}. */
+    private UpgradeHold withoutClock(UpgradeHold hold) {
+        return attempts.isEmpty() ? hold.with(hold.status().orElseThrow().toBuilder().since(null).build()) : hold;
+    }
+
+    private UpgradeHold renewal() {
+        UpgradeSnapshotStatus status =
+                status(State.Pending, "a new one is due").toBuilder().since(null).build();
+        return hold(status, false, Optional.empty());
+    }
+
+    private UpgradeHold impossible(String why) {
+        return isRequired() ? hold(status(State.Pending, why), true, Optional.empty()) : skipped(why);
+    }
+
+    private UpgradeHold skipped(String why) {
+        return result(status(State.Skipped, why));
+    }
+
+    private UpgradeHold waiting(String why) {
+        return hold(status(State.Pending, why), false, Optional.empty());
+    }
+
+    /** The operator's own write of a new begin causes no event. */
+    private UpgradeHold hold(UpgradeSnapshotStatus status, boolean needsUser, Optional<Snapshot> create) {
+        Instant again = since.isEmpty() && !needsUser ? s.now() : s.now().plus(RECHECK);
+        return new UpgradeHold(Optional.of(status), needsUser, create, Optional.empty(), Optional.of(again));
+    }
+
+    private static UpgradeHold result(UpgradeSnapshotStatus status) {
+        return UpgradeHold.reporting(Optional.of(status));
+    }
+
+    private UpgradeSnapshotStatus status(State state, String message) {
+        return (attempts.isEmpty() ? UpgradeSnapshotStatusBuilder.builder() : UpgradeSnapshots.describe(attempts.getLast()))
+                .state(state)
+                .from(upgrade.from().toString())
+                .to(upgrade.to().toString())
+                .since(Timestamps.text(since.orElse(s.now())))
+                .message(message == null ? null : Conditions.shortened(message))
+                .build();
+    }
+
+    private boolean was(State state) {
+        return stored.filter(status -> status.state() == state).isPresent();
+    }
+
+    private boolean isRequired() {
+        return Boolean.TRUE.equals(s.cluster().getSpec().update().snapshotBeforeUpgrade());
+    }
+
+    private boolean isOld(Optional<Instant> time) {
+        return time.filter(s.now().minus(VALID)::isAfter).isPresent();
+    }
+
+    private static Optional<Instant> end(Snapshot snapshot) {
+        return Optional.ofNullable(snapshot.getStatus()).flatMap(status -> Timestamps.parse(status.finishedAt()));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.shardwright.cluster.plan.spec;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RepositoryRef;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
+import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.kubernetes.Digest;
+import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.trust.UpgradeSnapshotRule;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The Snapshots before the upgrades of a cluster, and their names. They have no owner and belong to no schedule, so only a
+ * user deletes them.
+ *
+ * @param repositories those of the cluster, the oldest first
+ * @param all the oldest first, without those that are being deleted
+ */
+public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snapshot> all) {
+    /** The Snapshots for the wait in this status: the first, and one more after each failure. */
+    List<Snapshot> attempts(ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        if (status.since() == null) {
+            return List.of();
+        }
+        String first = firstName(cluster, status);
+        return all.stream()
+                .filter(snapshot -> snapshot.getMetadata().getName().startsWith(first))
+                .toList();
+    }
+
+    Optional<Snapshot> named(String name) {
+        return all.stream()
+                .filter(snapshot -> snapshot.getMetadata().getName().equals(name))
+                .findFirst();
+    }
+
+    UpgradeSnapshotRule stateOf(Snapshot snapshot) {
+        return UpgradeSnapshotRule.decide(Optional.of(snapshot), repositories);
+    }
+
+    /** The successful ones, the newest first. An earlier cluster with the same name has another UUID. */
+    Stream<UpgradeSnapshotStatus> takenOf(String uuid) {
+        return all.reversed().stream()
+                .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded")
+                        && Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid))))
+                .map(snapshot -> describe(snapshot)
+                        .state(UpgradeSnapshotStatus.State.Taken)
+                        .from(Labels.annotation(snapshot, Labels.UPGRADE_FROM).orElse(null))
+                        .to(Labels.annotation(snapshot, Labels.UPGRADE_TO).orElse(null))
+                        .build());
+    }
+
+    static UpgradeSnapshotStatusBuilder describe(Snapshot snapshot) {
+        SnapshotStatus status = Objects.requireNonNullElse(snapshot.getStatus(), SnapshotStatus.none());
+        return UpgradeSnapshotStatusBuilder.builder()
+                .name(snapshot.getMetadata().getName())
+                .repository(snapshot.getSpec().repositoryRef().name())
+                .snapshot(status.snapshot())
+                .startedAt(status.startedAt())
+                .finishedAt(status.finishedAt());
+    }
+
+    /** The next attempt, of the whole cluster. It gets no labels of the cluster: Argo CD could prune it by them. */
+    public Snapshot next(ElasticCluster cluster, String uuid, UpgradeSnapshotStatus status, String repository) {
+        String first = firstName(cluster, status);
+        String name = first;
+        for (int number = 2; named(name).isPresent(); number++) {
+            name = first + "-" + number;
+        }
+        Snapshot snapshot = new Snapshot();
+        snapshot.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(cluster.getMetadata().getNamespace())
+                .withName(name)
+                .addToLabels(Labels.BEFORE_UPGRADE_OF, cluster.getMetadata().getName())
+                .addToLabels(Labels.CLUSTER_UUID, Labels.uuidAsLabel(uuid))
+                .addToAnnotations(Labels.UPGRADE_FROM, status.from())
+                .addToAnnotations(Labels.UPGRADE_TO, status.to())
+                .build());
+        snapshot.setSpec(SnapshotSpecBuilder.builder()
+                .repositoryRef(new RepositoryRef(repository))
+                .build());
+        return snapshot;
+    }
+
+    private static String firstName(ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        return cluster.getMetadata().getName() + "-before-" + status.to() + "-"
+                + Digest.shortOf(List.of(cluster.getMetadata().getUid(), status.since()));
+    }
+}

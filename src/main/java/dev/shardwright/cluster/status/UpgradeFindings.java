@@ -1,0 +1,62 @@
+package dev.shardwright.cluster.status;
+
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus.State;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.kubernetes.ShortText;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the snapshot before an upgrade adds to the condition Stalled. */
+final class UpgradeFindings {
+    private static final String FIELD = "spec.update.snapshotBeforeUpgrade";
+    private static final String PAGE = ". See docs/upgrade-elasticsearch.md#the-snapshot-before-an-upgrade";
+
+    /** Leaves room for the way out. */
+    private static final int LONGEST_CAUSE = 1000;
+
+    private UpgradeFindings() {}
+
+    static Stream<Finding> held(ReconcileResult report) {
+        UpgradeHold upgrade = report.plan().upgrade();
+        if (upgrade.needsUser()) {
+            return upgrade.status().stream()
+                    .map(status -> Finding.now(
+                            ConditionReason.UpgradeBlocked,
+                            Finding.CLUSTER,
+                            FIELD + " is true, and the upgrade to " + status.to() + " has no snapshot: " + cause(status)
+                                    + ". Correct this, and the upgrade continues. If that needs new pods, first set"
+                                    + " spec.version back to " + status.from() + ". To upgrade without a way back, set "
+                                    + FIELD + ": false" + PAGE));
+        }
+        return upgrade.status().filter(status -> upgrade.holds() && status.since() != null).stream()
+                .map(status -> Finding.now(
+                        ConditionReason.TakingSnapshot,
+                        Finding.CLUSTER,
+                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status)));
+    }
+
+    /** After the upgrade, a user can do nothing about it. Then only status.upgradeSnapshot says it. */
+    static Stream<Finding> skipped(ReconcileResult report) {
+        return Finding.advice(report.plan()
+                .upgrade()
+                .status()
+                .filter(status -> report.seen().versions().contains(status.from()))
+                .flatMap(status -> warning(report.cluster(), status))
+                .stream());
+    }
+
+    /** The warning about an upgrade without a snapshot, unless the user has chosen that. */
+    static Optional<String> warning(ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        return status.state() == State.Skipped && !Boolean.FALSE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())
+                ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
+                        + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
+                : Optional.empty();
+    }
+
+    private static String cause(UpgradeSnapshotStatus status) {
+        return ShortText.of(status.message(), LONGEST_CAUSE);
+    }
+}

@@ -1,0 +1,259 @@
+package dev.shardwright.cluster.plan.spec;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static dev.shardwright.cluster.UpgradeFixtures.READY;
+import static dev.shardwright.cluster.UpgradeFixtures.end;
+import static dev.shardwright.cluster.UpgradeFixtures.repository;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.UpgradeSnapshotStatus.State;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
+import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.cluster.plan.objects.KubernetesAction;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.Labels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UpgradeSnapshotPlannerTest {
+    private static final String OLD = "8.19.4";
+    private static final String NEW = "8.19.21";
+    private static final String REQUIRED = "update: {snapshotBeforeUpgrade: true}";
+
+    private final List<Snapshot> snapshots = new ArrayList<>();
+    private List<SnapshotRepository> repositories = List.of(repository("backups", READY));
+    private UpgradeSnapshotStatus status;
+
+    @Test
+    void snapshotOfTheWholeClusterIsCreatedAfterItsWaitIsStored() {
+        assertThat(reconcile(upgrade()).pools()).allMatch(target -> target.pool().isEmpty());
+        assertThat(snapshots).isEmpty();
+        settle(upgrade());
+        assertThat(snapshots).singleElement().satisfies(snapshot -> {
+            assertThat(snapshot.getMetadata().getName()).matches("es-before-8.19.21-[0-9a-f]{10}");
+            assertThat(snapshot.getMetadata().getOwnerReferences()).isEmpty();
+            assertThat(snapshot.getMetadata().getLabels()).containsOnlyKeys(Labels.BEFORE_UPGRADE_OF, Labels.CLUSTER_UUID);
+            assertThat(snapshot.getSpec().indices()).isEmpty();
+            assertThat(snapshot.getSpec().includeGlobalState()).isTrue();
+        });
+    }
+
+    @Test
+    void repositoryOfRestoreFromComesFirst() {
+        repositories = List.of(repository("older", READY), repository("backups", READY));
+        settle(upgrade().with("restoreFrom: {repositoryRef: {name: backups}}"));
+        assertThat(status.repository()).isEqualTo("backups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"update: {trial: Auto}", "paused: true", "hibernate: true"})
+    void snapshotWaitsUntilTheUpgradeCanStart(String field) {
+        assertThat(settle(upgrade().wantsWith(field)).upgrade().holds()).isTrue();
+        assertThat(snapshots).isEmpty();
+        assertThat(status.since()).isNull();
+    }
+
+    @Test
+    void falseTakesNone() {
+        settle(upgrade().with("update: {snapshotBeforeUpgrade: false}"));
+        assertThat(status.state()).isEqualTo(State.Skipped);
+        assertThat(snapshots).isEmpty();
+    }
+
+    @Test
+    void isImpossibleWithoutARepository() {
+        repositories = List.of();
+        assertImpossible(upgrade(), "no writable SnapshotRepository");
+    }
+
+    @Test
+    void isImpossibleInARedCluster() {
+        assertImpossible(upgrade().answers(a -> a.health(ClusterHealth.Status.RED)), "is red");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WrongKey, Stalled", "ClusterChanging, Reconciling", "UnknownClient, Reconciling", "StorageNotDurable, Stalled"})
+    void isImpossibleIfTheRepositoryNeedsAUserOrARestart(String reason, String condition) {
+        repositories = List.of(repository(
+                "backups",
+                "{type: Ready, status: 'False', reason: %s, observedGeneration: 1}, {type: %s, status: 'True'}"
+                        .formatted(reason, condition)));
+        assertImpossible(upgrade(), reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{type: Ready, status: Unknown, reason: Verifying, observedGeneration: 1}",
+                "{type: Ready, status: 'False', reason: ClusterHibernated, observedGeneration: 1}",
+                "{type: Ready, status: 'True', reason: Verified, observedGeneration: 0}"
+            })
+    void uncheckedRepositoryIsAwaitedForALimitedTime(String conditions) {
+        repositories = List.of(repository("backups", conditions));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(settle(upgrade().with(REQUIRED)).upgrade().needsUser()).isFalse();
+        waitLong();
+        assertImpossible(upgrade(), "SnapshotRepository backups");
+
+        repositories = List.of(repository("backups", READY));
+        settle(released());
+        assertThat(snapshots).hasSize(1);
+    }
+
+    @Test
+    void operatorThatHasJustStartedDoesNotGiveUp() {
+        reconcile(upgrade());
+        waitLong();
+        assertThat(settle(upgrade().facts(ElasticsearchFacts.NONE)).upgrade().holds()).isTrue();
+    }
+
+    @Test
+    void optionalSnapshotThatIsNeverCreatedIsGivenUp() {
+        reconcile(upgrade());
+        waitLong();
+        settle(upgrade());
+        assertThat(status.state()).isEqualTo(State.Skipped);
+    }
+
+    @Test
+    void optionalSnapshotIsRepeatedOnce() {
+        settle(upgrade());
+        end(snapshots.getLast(), "Partial", NOW.minusSeconds(61));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        end(snapshots.get(1), "Failed", NOW);
+        assertImpossible(upgrade(), "-2 has failed: says Failed");
+    }
+
+    @Test
+    void snapshotThatHangsIsGivenUpAndDoesNotStartLater() {
+        settle(upgrade());
+        snapshots.getLast().getMetadata().setCreationTimestamp(NOW.minus(Duration.ofHours(13)).toString());
+        assertImpossible(upgrade(), "has not ended");
+        assertThat(settle(released().current("es-data-1")).actions())
+                .contains(new KubernetesAction.CancelSnapshot(snapshots.getLast()));
+        assertThat(status.state()).isEqualTo(State.Skipped);
+    }
+
+    @Test
+    void oldSnapshotIsRenewedOnlyWhenTheFirstNodeCanStop() {
+        reconcile(upgrade());
+        status = status.toBuilder().since(NOW.minusSeconds(1).toString()).build();
+        succeed();
+        end(snapshots.getLast(), "Completed", NOW.minus(Duration.ofDays(2)));
+        settle(released().answers(a -> a.shards("logs/0: es-data-0", "logs/1: es-data-1")));
+        assertThat(snapshots).hasSize(1);
+        assertThat(settle(released()).nodes()).allMatch(node -> !node.passed(NodeRule.SnapshotNotTaken));
+        assertThat(snapshots).hasSize(2);
+    }
+
+    @Test
+    void upgradeThatHasBegunIsNeverHeld() {
+        repositories = List.of();
+        for (Scene begun : List.of(
+                released().current("es-data-1"),
+                released().away("es-data-1"),
+                released().current("es-data-1").facts(ElasticsearchFacts.NONE),
+                Scene.running("all 1 master,data").version(OLD, NEW).current("es-all-0"),
+                Scene.running("all 1 master,data").version(OLD, NEW).away("es-all-0"))) {
+            assertThat(settle(begun.with(REQUIRED)).upgrade()).isEqualTo(UpgradeHold.NONE);
+        }
+    }
+
+    @Test
+    void clusterWithoutOwnDataNeedsNone() {
+        assertThat(settle(upgrade().forming().with(REQUIRED)).upgrade()).isEqualTo(UpgradeHold.NONE);
+        Scene recovering = upgrade().world(w -> w.annotateClaim("es-data-0", AwaitedData.ANNOTATION, "true"));
+        assertThat(settle(recovering.with(REQUIRED)).upgrade()).isEqualTo(UpgradeHold.NONE);
+        ElasticCluster drill = upgrade().wanted();
+        drill.getMetadata().setLabels(Map.of(Labels.SCHEDULE, "nightly"));
+        assertThat(PendingUpgrade.of(drill, upgrade().observe())).isEmpty();
+    }
+
+    @Test
+    void refusalOfADowngradeNamesTheSnapshotAlsoAfterItsResourceIsDeleted() {
+        succeed();
+        String name = snapshots.removeLast().getStatus().snapshot();
+        assertThat(settle(upgrade().version(NEW, OLD)).problems().getFirst().message())
+                .contains(name, "SnapshotRepository backups", "2026-05-01T11:59:55Z", "docs/upgrade-elasticsearch.md");
+        assertThat(status.message()).contains("was deleted");
+    }
+
+    private void assertImpossible(Scene scene, String cause) {
+        assertThat(settle(scene).pools()).anyMatch(target -> target.pool().isPresent());
+        assertThat(status.state()).isEqualTo(State.Skipped);
+        assertThat(status.message()).contains(cause);
+        UpgradeSnapshotStatus skipped = status;
+        Plan required = reconcile(scene.with(REQUIRED));
+        assertThat(required.upgrade().needsUser()).isTrue();
+        assertThat(required.waitsForUser()).isTrue();
+        assertThat(required.pools()).allMatch(target -> target.pool().isEmpty());
+        status = skipped;
+    }
+
+    private void succeed() {
+        settle(upgrade());
+        end(snapshots.getLast(), "Completed", NOW);
+        settle(upgrade());
+        assertThat(status.state()).isEqualTo(State.Taken);
+    }
+
+    private void waitLong() {
+        status = status.toBuilder().since(NOW.minus(Duration.ofMinutes(11)).toString()).build();
+    }
+
+    private static Scene upgrade() {
+        return released().behind("data");
+    }
+
+    /** The data nodes have the new template, but no pod has it. */
+    private static Scene released() {
+        return Scene.running("master 3 master", "data 2 data").version(OLD, NEW).behind("master");
+    }
+
+    private Plan settle(Scene scene) {
+        for (int i = 0; i < 3; i++) {
+            reconcile(scene);
+        }
+        return reconcile(scene);
+    }
+
+    private Plan reconcile(Scene scene) {
+        ElasticCluster cluster = scene.wanted();
+        if (status != null) {
+            ObjectMapper json = new ObjectMapper();
+            ObjectNode stored = json.valueToTree(cluster.getStatus());
+            cluster.setStatus(json.convertValue(stored.putPOJO("upgradeSnapshot", status), ElasticClusterStatus.class));
+        }
+        Plan plan = Planner.plan(
+                cluster, scene.observe(), Optional.of(new UpgradeSnapshots(repositories, snapshots)), List.of(), NOW, Set.of());
+        status = plan.upgrade().status().orElse(null);
+        for (KubernetesAction action : plan.actions()) {
+            if (action instanceof KubernetesAction.CreateSnapshot(var snapshot)) {
+                snapshot.getMetadata().setCreationTimestamp(NOW.toString());
+                snapshots.add(snapshot);
+            }
+        }
+        return plan;
+    }
+}
