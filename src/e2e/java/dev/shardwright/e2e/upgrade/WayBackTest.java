@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.convert.text.Documents;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
@@ -20,7 +21,11 @@ import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.kubernetes.json.ClientJson;
+import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.live.LiveCluster;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,6 +74,7 @@ class WayBackTest {
         addUsers();
 
         rehearse();
+        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("a Snapshot of the whole cluster is taken"));
         upgradeWithEviction();
         Waiting.until("the upgrade of Kibana", SOON, kibana::state, () -> kibana.version().equals(Optional.of(AVAILABLE.major(9))));
         kibana.awaitReady();
@@ -76,6 +82,7 @@ class WayBackTest {
         List<String> files = minio.objects("my-backups", "search/ind");
 
         String[] snapshot = page.run(".status.upgradeSnapshot.snapshot").split(" ", -1);
+        assertThat(snapshot).endsWith("Taken", AVAILABLE.major(8));
         assertThatThrownBy(() -> namespace.apply(ClusterManifest.of(search).withVersion(AVAILABLE.major(8))))
                 .hasMessageContaining("upgrade-elasticsearch.md");
         Cluster back = restore(snapshot[0]);
@@ -134,6 +141,15 @@ class WayBackTest {
         assertThat(orders(copy)).isEqualTo(confirmed.keySet());
         page.run("delete esc/rehearsal");
         Waiting.until("no volumes of the copy", SOON, copy::progress, () -> copy.claims().isEmpty());
+    }
+
+    private List<String> previewOfUpgrade() {
+        String yaml = ClusterManifest.of(search).withVersion(AVAILABLE.major(9)).yaml();
+        try (LiveCluster live = new LiveCluster(new KubernetesClientBuilder()
+                .withKubernetesSerialization(ClientJson.serialization())
+                .withConfig(namespace.client().getConfiguration()).build(), namespace.name())) {
+            return live.compare(Manifest.allIn(Documents.parse(yaml).list(), namespace.name())).getFirst().notes();
+        }
     }
 
     private void upgradeWithEviction() {

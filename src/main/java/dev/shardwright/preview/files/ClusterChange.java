@@ -8,6 +8,7 @@ import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.explain.PoolChanges;
 import dev.shardwright.preview.explain.RestartCauses;
+import dev.shardwright.preview.explain.UpdateNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,7 @@ record ClusterChange(FilePlan before, FilePlan after) {
     }
 
     List<String> notes() {
-        List<String> notes = new ArrayList<>();
-        if (!spec(before).version().equals(spec(after).version())) {
-            notes.add("Elasticsearch is upgraded from " + spec(before).version() + " to "
-                    + spec(after).version() + ". A node that has run the new version cannot go back");
-        }
+        List<String> notes = new ArrayList<>(UpdateNotes.of(after.forecast(), after.source().repositories()));
         if (spec(before).hibernate() && spec(after).hibernate()) {
             notes.add("spec.hibernate is true: no node runs, and changes take effect when the cluster starts again");
         }

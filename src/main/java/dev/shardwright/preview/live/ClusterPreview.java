@@ -12,6 +12,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.explain.RestartCauses;
+import dev.shardwright.preview.explain.UpdateNotes;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -72,6 +73,9 @@ final class ClusterPreview {
                 new RestartCauses(before.orElse(after).sources(found), after.sources(found)),
                 findings);
         describeSecrets(secrets, current, changed);
+        if (findings.problems.isEmpty()) {
+            findings.notes.addAll(UpdateNotes.of(changed, after.repositories()));
+        }
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);
         return changed;

@@ -1,0 +1,48 @@
+package dev.shardwright.preview.explain;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.plan.spec.PendingUpgrade;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
+import dev.shardwright.trust.UpgradeSnapshotRule;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What spec.update adds to a change: the snapshot before an upgrade, and the waits between restarts. */
+public final class UpdateNotes {
+    private UpdateNotes() {}
+
+    public static List<String> of(Forecast forecast, List<SnapshotRepository> repositories) {
+        ElasticCluster cluster = forecast.cluster();
+        List<String> notes = new ArrayList<>();
+        PendingUpgrade.of(cluster, forecast.seen()).ifPresent(upgrade -> {
+            notes.add("Elasticsearch is upgraded from " + upgrade.from() + " to " + upgrade.to()
+                    + ". Only a snapshot leads back: docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version");
+            notes.add(snapshot(cluster, repositories));
+        });
+        long seconds = (forecast.with(Intent.Restart).count() - 1) * cluster.getSpec().update().minReady().toSeconds();
+        if (seconds > 0) {
+            notes.add("spec.update.minReadySeconds adds up to " + Math.ceilDiv(seconds, 60) + " min to these restarts");
+        }
+        return notes;
+    }
+
+    private static String snapshot(ElasticCluster cluster, List<SnapshotRepository> repositories) {
+        Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
+        String none = Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
+        if (Boolean.FALSE.equals(wanted)) {
+            return none + "spec.update.snapshotBeforeUpgrade is false";
+        }
+        return switch (UpgradeSnapshotPlanner.choice(cluster, repositories)) {
+            case UpgradeSnapshotRule.NoRepository() -> none + "no writable SnapshotRepository of this cluster was found";
+            // Files do not show whether a repository is ready.
+            case UpgradeSnapshotRule.Unusable(String why)
+            when repositories.stream().anyMatch(repository -> repository.getStatus() != null) -> none + why;
+            default ->
+                wanted == null
+                        ? "a Snapshot of the whole cluster is taken first. If its repository is not ready, or it fails, the upgrade goes on without it"
+                        : "no node is upgraded before a Snapshot of the whole cluster has succeeded";
+        };
+    }
+}

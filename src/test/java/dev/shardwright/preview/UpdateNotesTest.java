@@ -1,0 +1,49 @@
+package dev.shardwright.preview;
+
+import static dev.shardwright.preview.PreviewFiles.cluster;
+import static dev.shardwright.preview.PreviewFiles.compare;
+import static dev.shardwright.preview.PreviewFiles.resource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpdateNotesTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, the upgrade goes on without it",
+        "'', true, no Snapshot is taken first: no writable SnapshotRepository",
+        "snapshotBeforeUpgrade: true, false, no node is upgraded before a Snapshot",
+        "snapshotBeforeUpgrade: true, true, the upgrade waits",
+        "snapshotBeforeUpgrade: false, false, no Snapshot is taken first: spec.update.snapshotBeforeUpgrade is false"
+    })
+    void saysWhetherAnUpgradeHasASnapshot(String update, boolean readOnly, String expected) {
+        String old = cluster("update: {" + update + "}")
+                + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}, readOnly: " + readOnly);
+        assertThat(output(old, "9.5.3", "9.5.4")).contains(expected, "8 of 8 nodes restart", "#go-back-to-the-earlier-version");
+        assertThat(output(old, "heap: 4Gi", "heap: 8Gi")).doesNotContain(expected);
+    }
+
+    @Test
+    void theRefusalOfADowngradeLeadsToTheWayBack() {
+        assertThat(output(cluster(), "9.5.3", "9.5.2")).contains("upgrade-elasticsearch.md");
+    }
+
+    @Test
+    void addsUpTheWaitsBetweenRestarts() {
+        String old = cluster("update: {minReadySeconds: 300}");
+        assertThat(output(old, "heap: 4Gi", "heap: 8Gi")).contains("adds up to 20 min");
+        assertThat(output(old, "9.5.3", "9.5.4")).contains("adds up to 35 min");
+        assertThat(output(old, "replicas: 5", "replicas: 7")).doesNotContain("minReadySeconds");
+    }
+
+    private String output(String old, String from, String to) {
+        return compare(folder, old, old.replace(from, to)).output().replaceAll("\\s+", " ");
+    }
+}
