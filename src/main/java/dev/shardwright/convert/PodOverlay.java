@@ -1,5 +1,7 @@
 package dev.shardwright.convert;
 
+import static dev.shardwright.cluster.resources.ForeignParts.ECK_FILES;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -18,8 +20,6 @@ import java.util.stream.Stream;
 
 /** Turns what the mappings have left of a pod into a podTemplate that the operator accepts. */
 final class PodOverlay {
-    private static final String ECK_FILES = "/mnt/elastic-internal";
-
     /** Variables that ECK sets, and that settings or other variables can refer to. */
     private static final Map<String, String> POD_FIELDS = new TreeMap<>(Map.of(
             "POD_NAME", "metadata.name",

@@ -3,18 +3,16 @@ package dev.shardwright.convert;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.cluster.resources.ForeignParts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of a pool or of Kibana by their flat names, from all places. A later place overrides an earlier one. */
 final class Settings {
-    private static final Pattern OTHER_IMAGE = Pattern.compile("(/mnt/elastic-internal|/opt/bitnami|/bitnami)/.*");
-
     /** @param value missing if only the pod knows it */
     record Setting(String name, JsonNode value, Field field) {
         String text() {
@@ -98,7 +96,7 @@ final class Settings {
             return Optional.of("it has a password or a key, which is not printed. Put the setting into a Secret of"
                     + " secureSettings");
         }
-        return ValueList.of(setting.value()).stream().anyMatch(OTHER_IMAGE.asMatchPredicate())
+        return ValueList.of(setting.value()).stream().anyMatch(ForeignParts::isPath)
                 ? Optional.of(
                         "this path exists only in the old pods. Mount the file in podTemplate, and set its new path")
                 : Optional.empty();
