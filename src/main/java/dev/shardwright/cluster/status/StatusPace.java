@@ -4,7 +4,6 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.api.TrialStatus;
 import dev.shardwright.kubernetes.status.StatusGate;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -63,9 +62,7 @@ public final class StatusPace {
                         : Arrays.<Object>asList(
                                 status.recoveryPoint().outcome(),
                                 status.recoveryPoint().snapshot()),
-                status.trials().stream()
-                        .filter(trial -> trial.state() == TrialStatus.State.Skipped)
-                        .toList(),
+                status.trials(),
                 status.autoscaling().stream()
                         .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
                         .toList(),
