@@ -8,6 +8,7 @@ import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -41,6 +42,17 @@ class TrialApiServerTest extends OperatorTest {
             phase: Failed
             containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 1, message: "%s"}}}]
             """;
+
+    private static final String NO_JAVA = "Could not open options file '%s'\\nError: Could not create the Java Virtual Machine.";
+    private static final String WITH_SECRET =
+            "podTemplate: {spec: {containers: [{name: elasticsearch, envFrom: [{secretRef: {name: options}}]}]}}";
+    private static final String WITH_SIDECAR = """
+            podTemplate: {spec: {volumes: [{name: agent, emptyDir: {}}], containers: [\
+            {name: elasticsearch, envFrom: [{secretRef: {name: options}}], volumeMounts: [{name: agent, mountPath: /agent}]},\
+            {name: agent, image: agent, volumeMounts: [{name: agent, mountPath: /out}]}]}}""";
+    private static final String WITH_PROBE_OF_ECK = "podTemplate: {spec: {containers: [{name: elasticsearch,"
+            + " readinessProbe: {exec: {command: [bash, -c, /mnt/elastic-internal/scripts/probe.sh]}}}]}}";
+    private static final String CANNOT_JUDGE = "the trial cannot judge the change";
 
     private String running;
 
@@ -98,7 +110,9 @@ class TrialApiServerTest extends OperatorTest {
         String variable = "env: [{name: ES_JAVA_OPTS, valueFrom: {secretKeyRef: {name: options, key: java}}}]";
         update("es", spec("4Gi", "podTemplate: {spec: {containers: [{name: elasticsearch, " + variable + "}]}}"));
         report(awaitTrialPod(), CRASHED.formatted("java.lang.IllegalArgumentException: unknown setting [a]"));
+        report(awaitControlPod(), RUNS);
         awaitFailure("pool all: unknown setting [a]");
+        awaitFailure("repeated at least every 15 minutes");
         patiently().until(() -> trialPod() == null);
 
         touch(secret("options"), 1);
@@ -107,6 +121,118 @@ class TrialApiServerTest extends OperatorTest {
         awaitTrialPod();
         patiently().untilAsserted(() -> assertThat(condition("es", "Stalled").getReason())
                 .isNotEqualTo("TrialFailed"));
+    }
+
+    @Test
+    void missingFileOfASidecarHoldsOnlyAWrongPath() {
+        runWith(WITH_SIDECAR);
+
+        update("es", spec("5Gi", WITH_SIDECAR));
+        report(awaitTrialPod(), withoutFile("/agent/optoins"));
+        report(awaitControlPod(), withoutFile("/agent/options"));
+        awaitFailure("/agent/optoins");
+        patiently().until(() -> trialPod() == null && controlPod() == null);
+
+        update("es", spec("6Gi", WITH_SIDECAR));
+        report(awaitTrialPod(), withoutFile("/agent/options"));
+        report(awaitControlPod(), withoutFile("/agent/options"));
+        awaitSkipped(CANNOT_JUDGE);
+    }
+
+    @Test
+    void optionOfJavaThatFailsTheRunningTemplateTooHoldsNoChange() {
+        String tooSmall = CRASHED.formatted("Error occurred during initialization of VM\\nToo small maximum heap");
+        update("es", spec("5Gi", ""));
+
+        report(awaitTrialPod(), tooSmall);
+        report(awaitControlPod(), tooSmall);
+
+        awaitSkipped(CANNOT_JUDGE + ", because the running template");
+    }
+
+    @Test
+    void changeThatAddsASidecarAndReadsItsFileGoesOn() {
+        update("es", spec("4Gi", WITH_SIDECAR));
+
+        report(awaitTrialPod(), withoutFile("/agent/options"));
+        report(awaitControlPod(), RUNS);
+
+        awaitSkipped(CANNOT_JUDGE + ", because the sidecar agent");
+    }
+
+    @Test
+    void secretThatMayHaveBeenBrokenSinceTheStartHoldsAChangeButAFileOfTheDataVolumeDoesNot() {
+        runWith(WITH_SECRET);
+
+        update("es", spec("5Gi", WITH_SECRET));
+        report(awaitTrialPod(), withoutFile("/nowhere/options"));
+        awaitFailure("/nowhere/options");
+        patiently().until(() -> trialPod() == null);
+
+        update("es", spec("6Gi", WITH_SECRET));
+        report(awaitTrialPod(), withoutFile("data/options"));
+        report(awaitControlPod(), withoutFile("data/options"));
+        awaitSkipped(CANNOT_JUDGE);
+    }
+
+    @Test
+    void scriptOfEckIsHeldUnlessTheNodesAlreadyHaveIt() {
+        update("es", spec("4Gi", WITH_PROBE_OF_ECK));
+        awaitFailure("container elasticsearch: readinessProbe uses /mnt/elastic-internal/scripts/probe.sh");
+        assertThat(trialPod()).isNull();
+
+        runWith(WITH_PROBE_OF_ECK);
+        update("es", spec("5Gi", WITH_PROBE_OF_ECK));
+
+        awaitTrialPod();
+    }
+
+    @Test
+    void placeIsCheckedWithWhatAdmissionAdds() {
+        List<HasMetadata> objects = client.resourceList("""
+                ---
+                {apiVersion: v1, kind: Node, metadata: {name: NAME}, spec: {taints: [{key: own, effect: NoSchedule}]},
+                 status: {allocatable: {memory: 6Gi}}}
+                ---
+                {apiVersion: v1, kind: PersistentVolume, metadata: {name: NAME}, spec: {capacity: {storage: 1Gi},
+                 accessModes: [ReadWriteOnce], local: {path: /data}, nodeAffinity: {required: {nodeSelectorTerms: [
+                 {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [NAME]}]}]}}}}
+                ---
+                {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: NAME}, handler: runc,
+                 overhead: {podFixed: {memory: 1Gi}}, scheduling: {tolerations: [{key: own, operator: Exists}]}}
+                ---
+                {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: NAME-far}, handler: runc,
+                 scheduling: {nodeSelector: {group: far}}}
+                ---
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAME},
+                 rules: [{apiGroups: [""], resources: [nodes, persistentvolumes, pods], verbs: [get, list]}]}
+                ---
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAME},
+                 roleRef: {kind: ClusterRole, name: NAME},
+                 subjects: [{kind: ServiceAccount, namespace: NAME, name: shardwright-operator}]}
+                """.replace("NAME", namespace)).create();
+        try {
+            String withClass = "podTemplate: {spec: {runtimeClassName: %s}}";
+            server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", Pod.class, "default");
+            server.kubectl("patch", "-n", namespace, "pvc/data-es-all-0", "-p", "spec: {volumeName: " + namespace + "}");
+            runWith(withClass.formatted(namespace));
+            apply("{apiVersion: v1, kind: Binding, metadata: {name: es-all-0}, target: {name: " + namespace + "}}");
+            settle();
+
+            update("es", spec("4Gi", ""));
+            awaitFailure("has the taint own");
+            update("es", spec("4Gi", withClass.formatted(namespace + "-far")));
+            awaitFailure("lacks the label group=far");
+            update("es", spec("6Gi", withClass.formatted(namespace)));
+            awaitFailure("no room for the request memory: 7Gi");
+
+            // A dry run returns no pod that does not fit into a quota beside the node.
+            quota("9Gi", "5Gi");
+            update("es", spec("5Gi", withClass.formatted(namespace)));
+            awaitTrialPod();
+        } finally {
+            client.resourceList(objects).delete();
+        }
     }
 
     @Test
@@ -135,6 +261,25 @@ class TrialApiServerTest extends OperatorTest {
             patiently().until(() -> live("es").getStatus().trials().isEmpty());
         }
         keepClaim("own", Map.of());
+
+        assertNoFailureIsReported(withClaim, () -> awaitSkipped("each pod needs"));
+    }
+
+    @Test
+    void failureInThePodOfARevertedChangeIsCheckedBeforeItIsReportedAgain() {
+        secret("options", Map.of("A", "wrong"));
+        String changed = spec("4Gi", WITH_SECRET) + "config: {a: '${A}'}";
+        update("es", changed);
+        report(awaitTrialPod(), CRASHED.formatted("java.lang.IllegalArgumentException: unknown setting [a]"));
+        awaitFailure("unknown setting [a]");
+        update("es", spec("4Gi", ""));
+        patiently().until(() -> live("es").getStatus().trials().isEmpty());
+        touch(secret("options"), 1);
+
+        assertNoFailureIsReported(changed, this::awaitTrialPod);
+    }
+
+    private void assertNoFailureIsReported(String spec, Runnable awaitEnd) {
         List<TrialStatus.State> reported = new CopyOnWriteArrayList<>();
         Watcher<ElasticCluster> recorder = new Watcher<>() {
             @Override
@@ -149,8 +294,9 @@ class TrialApiServerTest extends OperatorTest {
                 client.resources(ElasticCluster.class).inNamespace(namespace).watch(recorder);
 
         try (watch) {
-            update("es", withClaim);
-            patiently().until(() -> reported.contains(TrialStatus.State.Skipped));
+            update("es", spec);
+            awaitEnd.run();
+            patiently().until(() -> !reported.isEmpty());
         }
 
         assertThat(reported).doesNotContain(TrialStatus.State.Failed);
@@ -259,6 +405,19 @@ class TrialApiServerTest extends OperatorTest {
                 """.formatted(memory, moreOfPool);
     }
 
+    /** Replaces the node by one with these fields of its pool. */
+    private void runWith(String moreOfPool) {
+        update("es", spec("4Gi", moreOfPool) + "update: {trial: Never}");
+        running = patiently().until(this::revision, changed -> !changed.equals(running));
+        client.pods().inNamespace(namespace).withName("es-all-0").delete();
+        report(podOf(statefulSet("es-all")), RUNS);
+        settle();
+    }
+
+    private static String withoutFile(String path) {
+        return CRASHED.formatted(NO_JAVA.formatted(path));
+    }
+
     private void apply(String manifest) {
         client.resource("---\n" + manifest).inNamespace(namespace).create();
     }
@@ -316,6 +475,14 @@ class TrialApiServerTest extends OperatorTest {
 
     private Pod trialPod() {
         return client.pods().inNamespace(namespace).withName("es-all-trial").get();
+    }
+
+    private Pod controlPod() {
+        return client.pods().inNamespace(namespace).withName("es-all-trial-control").get();
+    }
+
+    private Pod awaitControlPod() {
+        return patiently().until(this::controlPod, Objects::nonNull);
     }
 
     private Pod awaitTrialPod() {

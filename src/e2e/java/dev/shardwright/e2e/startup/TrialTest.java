@@ -27,7 +27,7 @@ class TrialTest {
     private static final String OPTIONS = """
             {spec: {containers: [
               {name: elasticsearch, env: [{name: ES_JAVA_OPTS, valueFrom: {secretKeyRef: {name: java, key: options}}}]},
-              {name: sidecar, image: '%s', command: [sleep, infinity]}]}}""";
+              {name: sidecar, image: '%s', command: [bash, -c, 'trap exit TERM; sleep infinity & wait']}]}}""";
 
     @ParameterizedTest(name = "Elasticsearch {0}")
     @EachMajorVersion

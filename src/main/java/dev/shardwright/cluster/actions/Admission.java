@@ -57,6 +57,24 @@ public final class Admission {
         return shortage.map(Admission::explained);
     }
 
+    /** The pod with what admission adds to it; empty if it is refused. The API server returns it only under a free name. */
+    Optional<Pod> admitted(Pod node) {
+        Pod unnamed = new PodBuilder(node)
+                .editMetadata()
+                .withGenerateName(node.getMetadata().getName() + "-")
+                .withName(null)
+                .endMetadata()
+                .build();
+        try {
+            return Optional.of(api.dryRunCreation(unnamed));
+        } catch (KubernetesClientException e) {
+            if (Rejection.is(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** Whether a refusal of a pod does not depend on who creates it. */
     public static boolean isForAllClients(String refusal) {
         return OF_KUBERNETES.matcher(refusal).find();

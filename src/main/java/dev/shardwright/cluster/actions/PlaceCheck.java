@@ -19,7 +19,10 @@ import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds a running node whose changed pod no host could take. Without the permission to read hosts, it finds none. It lists
@@ -50,12 +53,18 @@ public final class PlaceCheck {
      */
     public record Lack(String message, Optional<NodeSelector> volume, boolean isFinal) {}
 
-    /** @param pods those of the nodes that would restart */
-    public Optional<Lack> find(PodSpec wanted, List<Pod> pods) {
+    /**
+     * The first node without a place.
+     *
+     * @param wanted the changed pod, after admission if that is known
+     * @param pods those of the nodes that would restart
+     * @param unchanged gives the same as {@code wanted} for the template with which a node runs
+     */
+    public Optional<Lack> find(PodSpec wanted, List<Pod> pods, Function<Pod, Optional<PodSpec>> unchanged) {
         try {
             return pods.stream()
                     .filter(pod -> pod.getSpec().getNodeName() != null)
-                    .flatMap(pod -> lack(wanted, pod).stream())
+                    .flatMap(pod -> lack(wanted, pod, unchanged).stream())
                     .findFirst();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
@@ -65,11 +74,17 @@ public final class PlaceCheck {
         }
     }
 
-    private Optional<Lack> lack(PodSpec wanted, Pod cached) {
+    private Optional<Lack> lack(PodSpec wanted, Pod cached, Function<Pod, Optional<PodSpec>> unchanged) {
         Optional<Node> host = read(new Node(), cached.getSpec().getNodeName());
-        Optional<HostFit> fit = host.flatMap(any -> api.read(cached))
-                .map(pod -> new HostFit(wanted, pod, name -> podsByHost.computeIfAbsent(name, api::podsOn)));
-        Optional<String> obstacle = fit.flatMap(rule -> rule.obstacle(host.orElseThrow()));
+        Optional<Pod> running = host.isPresent() ? api.read(cached) : Optional.empty();
+        if (running.isEmpty() || obstacles(wanted, running.get(), host.get()).findAny().isEmpty()) {
+            return Optional.empty();
+        }
+        // What a RuntimeClass has added to the running pod ends with that class.
+        PodSpec before = unchanged.apply(cached)
+                .filter(spec -> Objects.equals(spec.getRuntimeClassName(), wanted.getRuntimeClassName()))
+                .orElse(running.get().getSpec());
+        Optional<String> obstacle = obstacle(wanted, before, running.get(), host.get());
         if (obstacle.isEmpty()) {
             return Optional.empty();
         }
@@ -88,7 +103,7 @@ public final class PlaceCheck {
         boolean hasOther = hosts.result().stream()
                 .filter(other -> reach.map(selector -> SelectorMatch.match(selector, other))
                         .orElse(true))
-                .anyMatch(other -> fit.orElseThrow().obstacle(other).isEmpty());
+                .anyMatch(other -> obstacle(wanted, before, running.get(), other).isEmpty());
         return hasOther
                 ? Optional.empty()
                 : Optional.of(new Lack(
@@ -96,6 +111,21 @@ public final class PlaceCheck {
                                 + CORRECT + ", or add a host" + (reach.isPresent() ? MOVE : ""),
                         reach,
                         false));
+    }
+
+    /**
+     * An obstacle that the running template has, and its pod does not, is one that admission removes. If the pod has it
+     * too, the host has changed since the pod came there, and would not take the node again.
+     */
+    private Optional<String> obstacle(PodSpec wanted, PodSpec before, Pod running, Node host) {
+        return obstacles(wanted, running, host)
+                .filter(found -> obstacles(before, running, host).noneMatch(found::equals)
+                        || obstacles(running.getSpec(), running, host).anyMatch(found::equals))
+                .findFirst();
+    }
+
+    private Stream<String> obstacles(PodSpec pod, Pod replaced, Node host) {
+        return new HostFit(pod, replaced, name -> podsByHost.computeIfAbsent(name, api::podsOn)).obstacles(host);
     }
 
     private <T extends HasMetadata> Optional<T> read(T empty, String name) {

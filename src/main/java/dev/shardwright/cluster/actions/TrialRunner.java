@@ -17,6 +17,7 @@ import dev.shardwright.cluster.resources.ExclusiveNeeds;
 import dev.shardwright.cluster.resources.ImageName;
 import dev.shardwright.cluster.resources.NodePod;
 import dev.shardwright.cluster.resources.Revision;
+import dev.shardwright.cluster.resources.TrialControlRule;
 import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.cluster.resources.TrialRecord;
 import dev.shardwright.cluster.resources.TrialRecord.Result;
@@ -95,6 +96,7 @@ final class TrialRunner {
                     case Step.Control(var before) -> control(trial.pool(), before);
                     case Step.Finish(var after) -> store(trial.pool(), after);
                     case Step.Reconsider(var before) -> reconsider(trial.pool(), before);
+                    case Step.Forget(var before) -> store(trial.pool(), before.withoutResult());
                     case null -> {}
                 }
             }
@@ -116,7 +118,7 @@ final class TrialRunner {
         PlaceCheck places = new PlaceCheck(api, seen);
         Map<NodePool, Optional<PlaceCheck.Lack>> admitted = new LinkedHashMap<>();
         starts.forEach((pool, start) -> {
-            Optional<PlaceCheck.Lack> lack = places.find(nodePod(pool).getSpec(), staying(pool));
+            Optional<PlaceCheck.Lack> lack = lackOfPlace(pool, places);
             Optional<String> refusal = new Admission(api)
                     .refusal(nodePod(pool), runningPod(pool), replacements)
                     .or(() -> missingClaim(pool))
@@ -151,15 +153,41 @@ final class TrialRunner {
         }
     }
 
+    /** If admission does not return the changed pod, as in a full quota, both templates are compared as they are. */
+    private Optional<PlaceCheck.Lack> lackOfPlace(NodePool pool, PlaceCheck places) {
+        Admission admission = new Admission(api);
+        Pod changed = nodePod(pool);
+        Optional<Pod> admitted = admission.admitted(changed);
+        return places.find(admitted.orElse(changed).getSpec(), staying(pool), running -> {
+            Optional<Pod> before = fromTemplateOf(running, pool);
+            if (before.isPresent() && admitted.isPresent()) {
+                return Optional.of(admission.admitted(before.get()).orElse(before.get()).getSpec());
+            }
+            return before.map(Pod::getSpec);
+        });
+    }
+
     private void control(NodePool pool, TrialRecord before) {
         StatefulSet set = seen.statefulSet(pool.name()).orElseThrow();
         Pod node = nodePod(
                 pool, new Revision(Observation.revisionOf(set), set.getSpec().getTemplate()));
+        TrialControlRule rule = new TrialControlRule(before.last().failure(), cluster, pool, set.getSpec().getTemplate());
+        List<Pod> running = pods(pool);
+        Pod admitted = running.isEmpty() ? node : api.read(running.getFirst()).orElse(node);
         if (!TrialPod.canBeMadeOf(node)
+                || rule.mayFailNodeToo(admitted.getSpec(), readsObjectsOfUser(node))
                 || create(pool, node, false, trial -> TrialPod.asControl(cluster, pool, trial, node))
                         .isPresent()) {
-            store(pool, before.afterControl(false));
+            store(pool, before.afterControl(Optional.empty()));
         }
+    }
+
+    /** The operator's Secret with the secure settings is a copy of those of the user. */
+    private boolean readsObjectsOfUser(Pod node) {
+        List<Reference> references = ReferenceFields.in("Pod", node.getSpec().edit().withImagePullSecrets(List.of()).build());
+        return !cluster.getSpec().secureSettings().isEmpty()
+                || ReferenceFields.names(references, "Secret", Use.POD).stream().anyMatch(name -> caches.own(Secret.class, cluster, name).isEmpty())
+                || ReferenceFields.names(references, "ConfigMap", Use.POD).stream().anyMatch(name -> caches.own(ConfigMap.class, cluster, name).isEmpty());
     }
 
     /** Creates a trial pod. Returns why there can be none. */
@@ -279,15 +307,15 @@ final class TrialRunner {
 
     /** The pod that the template of a ready node gives. */
     private Optional<Pod> runningPod(NodePool pool) {
-        for (Pod pod : pods(pool)) {
-            String hash = Observation.revisionOf(pod);
-            Optional<Revision> revision =
-                    seen.frozenTemplate(cluster, pool.name(), hash).map(template -> new Revision(hash, template));
-            if (revision.isPresent() && NodeCondition.of(pod).state() == NodeCondition.State.Member) {
-                return Optional.of(nodePod(pool, revision.get()));
-            }
-        }
-        return Optional.empty();
+        return pods(pool).stream()
+                .filter(pod -> NodeCondition.of(pod).state() == NodeCondition.State.Member)
+                .flatMap(pod -> fromTemplateOf(pod, pool).stream())
+                .findFirst();
+    }
+
+    private Optional<Pod> fromTemplateOf(Pod node, NodePool pool) {
+        String hash = Observation.revisionOf(node);
+        return seen.frozenTemplate(cluster, pool.name(), hash).map(template -> nodePod(pool, new Revision(hash, template)));
     }
 
     /**

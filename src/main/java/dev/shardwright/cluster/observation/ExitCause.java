@@ -87,7 +87,7 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
                 .orElse(exitCode() == BOOTSTRAP_CHECK);
     }
 
-    private boolean wasStoppedBySignal() {
+    boolean wasStoppedBySignal() {
         return exitCode() == KILLED || exitCode() == STOPPED;
     }
 

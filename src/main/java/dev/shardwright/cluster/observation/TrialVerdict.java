@@ -13,9 +13,12 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,6 +53,10 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     private static final Pattern OF_ONE_RUN =
             Pattern.compile("\\d+[-:./,T]\\d[-:./,T\\d]*|\\d{4,}|\\d+(?= ?(m?s|(milli)?seconds)\\b)");
 
+    private static final Pattern PATH = Pattern.compile("[\\w.-]*/[\\w./-]*\\w");
+    private static final Pattern LIMIT_OF_HOST = Pattern.compile("vm.max_map_count|max file descriptors|max number of threads");
+
+    private static final int MOST_PATHS = 5;
     private static final int LONGEST_ERROR = 500;
 
     private TrialVerdict(State state, String message, boolean staysUseful) {
@@ -79,14 +86,13 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
                     ? Optional.of(new ExitCause(pod, Names.CONTAINER, end.get()).text())
                     : NodeCondition.failure(pod, container);
             if (failure.isPresent()) {
-                TrialVerdict verdict = judged(pod, failure.get(), age);
-                return new TrialVerdict(
-                        verdict.state, verdict.message, verdict.staysUseful, unexplainedFailure(pod, container));
+                return judged(pod, failure.get(), age).with(unexplainedFailure(pod, container));
             }
         }
         NodeCondition condition = NodeCondition.of(pod);
         if (condition.state() == NodeCondition.State.Failing && pod.getStatus().getReason() != null) {
-            return failed(pod, Advice.join(condition.message(), "See kubectl describe pod " + name(pod)));
+            return failed(pod, Advice.join(condition.message(), "See kubectl describe pod " + name(pod)))
+                    .with(Optional.of(Failure.withoutExit("", lasting(pod.getStatus().getReason() + ": " + pod.getStatus().getMessage()))));
         }
         if (pod.getSpec().getNodeName() == null) {
             return withoutHost(pod, condition.message(), seen, age);
@@ -100,7 +106,8 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
             return failed(
                     pod,
                     Advice.join(
-                            cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)));
+                            cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)))
+                    .with(unexplainedWait(pod));
         }
         return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
     }
@@ -114,12 +121,16 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
             return running(
                     "the trial pod " + name(pod) + " waits for a host" + (isComing ? " that an autoscaler adds" : why));
         }
-        Optional<String> lack = Labels.annotation(pod, TrialPod.LACKS_PLACE)
-                .or(() -> Optional.of("no host fits the changed pods" + why)
-                        .filter(any -> NO_HOST_FITS.matcher(ofScheduler).find()));
-        return lack.map(message -> new TrialVerdict(State.Failed, message, true))
-                .orElseGet(() -> skipped(
-                        "the trial pod was not scheduled within " + (isComing ? "ten minutes" : "a minute") + why));
+        Optional<String> lack = Labels.annotation(pod, TrialPod.LACKS_PLACE);
+        if (lack.isPresent()) {
+            return new TrialVerdict(State.Failed, lack.get(), true);
+        }
+        Matcher obstacles = NO_HOST_FITS.matcher(ofScheduler);
+        if (obstacles.find()) {
+            return new TrialVerdict(State.Failed, "no host fits the changed pods" + why, true)
+                    .with(Optional.of(Failure.withoutExit("", lasting(obstacles.group()))));
+        }
+        return skipped("the trial pod was not scheduled within " + (isComing ? "ten minutes" : "a minute") + why);
     }
 
     /** Whether the kubelet has ended the pod because of its host. That shows nothing. */
@@ -132,29 +143,44 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     }
 
     /**
-     * A refused setting, a missing object or a failed step of the operator would also stop a node, even if the running
-     * template has the same fault.
+     * A missing image or object, a failed step of the operator or a limit of the host would also stop a node, even if the
+     * running template has the same fault.
      */
     private static Optional<Failure> unexplainedFailure(Pod pod, ContainerStatus container) {
-        if (!hasFailedForUnknownCause(pod, container)) {
+        String name = container.getName();
+        ContainerStateTerminated end = container.getState().getTerminated();
+        if (end == null && container.getLastState() != null) {
+            end = container.getLastState().getTerminated();
+        }
+        if (end == null || TrialPod.isOfOperator(name)) {
             return Optional.empty();
         }
-        ContainerStateTerminated end = container.getState().getTerminated();
         String error = ExitCause.OUT_OF_MEMORY.equals(end.getReason())
                 ? end.getReason()
                 : LogTail.error(Objects.toString(end.getMessage(), "")).orElse("");
-        String lasting = OF_ONE_RUN.matcher(error.replace(TrialPod.CONTROL, "")).replaceAll("#");
-        return Optional.of(new Failure(container.getName(), end.getExitCode(), ShortText.of(lasting, LONGEST_ERROR)));
+        boolean ofConfiguration = Names.CONTAINER.equals(name) && new ExitCause(pod, name, end).isOfConfiguration();
+        if (ofConfiguration && LIMIT_OF_HOST.matcher(Objects.toString(end.getMessage(), "")).find()) {
+            return Optional.empty();
+        }
+        List<String> paths = PATH.matcher(error).results().map(MatchResult::group).distinct().limit(MOST_PATHS).toList();
+        return Optional.of(new Failure(name, end.getExitCode(), lasting(error), paths, ofConfiguration));
     }
 
-    private static boolean hasFailedForUnknownCause(Pod pod, ContainerStatus container) {
-        ContainerStateTerminated end = container.getState().getTerminated();
-        if (end == null || end.getExitCode() == 0) {
-            return false;
-        }
-        return Names.CONTAINER.equals(container.getName())
-                ? !new ExitCause(pod, Names.CONTAINER, end).isOfConfiguration()
-                : !TrialPod.isOfOperator(container.getName());
+    /** The container that has started last may wait for something that only a node has. */
+    private static Optional<Failure> unexplainedWait(Pod pod) {
+        return tried(pod).reversed().stream()
+                .filter(container -> container.getState().getRunning() != null)
+                .findFirst()
+                .filter(container -> !TrialPod.isOfOperator(container.getName()))
+                .map(container -> Failure.withoutExit(container.getName(), ""));
+    }
+
+    private static String lasting(String error) {
+        return ShortText.of(OF_ONE_RUN.matcher(error.replace(TrialPod.CONTROL, "")).replaceAll("#"), LONGEST_ERROR);
+    }
+
+    private TrialVerdict with(Optional<Failure> failure) {
+        return new TrialVerdict(state, message, staysUseful, failure);
     }
 
     /** The times at which the verdict on a pod that does not change can become another one. */
@@ -184,7 +210,16 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
                         NodeCondition.statuses(pod, true).stream(),
                         NodeCondition.statuses(pod, false).stream().filter(status -> !isCreatedSidecar(status)))
                 .filter(status -> status.getState() != null)
+                .sorted(Comparator.comparing(status -> wasStopped(pod, status)))
                 .toList();
+    }
+
+    /** After a container has failed, the kubelet stops the init containers that run beside it. They are not the cause. */
+    private static boolean wasStopped(Pod pod, ContainerStatus status) {
+        ContainerStateTerminated end = status.getState().getTerminated();
+        return end != null
+                && !ExitCause.OUT_OF_MEMORY.equals(end.getReason())
+                && new ExitCause(pod, status.getName(), end).wasStoppedBySignal();
     }
 
     private static boolean isCreatedSidecar(ContainerStatus status) {

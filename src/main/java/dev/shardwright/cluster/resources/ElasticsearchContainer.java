@@ -26,10 +26,14 @@ final class ElasticsearchContainer {
 
     /** What the podTemplate of a pool says about it; empty if it says nothing, or is not valid. */
     static Optional<Container> ofPodTemplate(NodePool pool) {
+        return podOf(pool).flatMap(ElasticsearchContainer::in);
+    }
+
+    /** The pod in the podTemplate of a pool, without what the operator adds. */
+    static Optional<PodSpec> podOf(NodePool pool) {
         try {
             return Optional.ofNullable(TemplateOverlay.merge(new PodTemplateSpec(), pool.podTemplate())
-                            .getSpec())
-                    .flatMap(ElasticsearchContainer::in);
+                            .getSpec());
         } catch (TemplateOverlay.MalformedOverlay e) {
             return Optional.empty();
         }

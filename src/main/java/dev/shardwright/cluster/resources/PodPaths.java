@@ -27,4 +27,14 @@ public final class PodPaths {
     static final String PROBE_USER = MOUNT + "/probe-user";
 
     private PodPaths() {}
+
+    /** Whether a path is this directory or below it. A relative one starts at the working directory of Elasticsearch. */
+    static boolean isWithin(String path, String directory) {
+        String absolute = path.startsWith("/") ? path : HOME + "/" + path;
+        return withSingleSlashes(absolute + "/").startsWith(withSingleSlashes(directory + "/"));
+    }
+
+    private static String withSingleSlashes(String path) {
+        return path.replace("/./", "/").replaceAll("/+", "/");
+    }
 }

@@ -37,7 +37,7 @@ public record TrialRecord(List<String> started, Result last) {
      * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
      * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
      * @param needsControl whether the running template must still be tried, to see whether the change is the cause
-     * @param failure what that control is compared with; null if none is needed
+     * @param failure what that control is or was compared with; null if none was needed
      */
     public record Result(
             String revision,
@@ -66,7 +66,7 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A copy of this result with the time at which it was found again. */
         Result confirmed(String time) {
-            return new Result(revision, state, message, time, pod, inputs, false, null);
+            return new Result(revision, state, message, time, pod, inputs, false, failure);
         }
 
         public Instant time() {
@@ -75,11 +75,32 @@ public record TrialRecord(List<String> started, Result last) {
     }
 
     /**
-     * How a container of a trial pod has ended.
+     * How a trial pod has failed.
      *
+     * @param container empty if the pod has failed as a whole
      * @param error the error in its log, without what differs between two pods; empty if there is none
+     * @param paths those that the error names
+     * @param ofConfiguration whether Elasticsearch has ended because of its settings, its options of Java or its memory
      */
-    public record Failure(String container, int exitCode, String error) {}
+    public record Failure(
+            String container,
+            int exitCode,
+            String error,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> paths,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofConfiguration) {
+        public Failure {
+            paths = Objects.requireNonNullElse(paths, List.of());
+        }
+
+        /** A failure in which no container has ended by itself. */
+        public static Failure withoutExit(String container, String error) {
+            return new Failure(container, -1, error, List.of(), false);
+        }
+
+        public boolean isLike(Failure other) {
+            return container.equals(other.container) && exitCode == other.exitCode && error.equals(other.error);
+        }
+    }
 
     public TrialRecord {
         started = started == null
@@ -128,22 +149,19 @@ public record TrialRecord(List<String> started, Result last) {
         return result.state() == State.Passed ? next.withStarted(List.of(result.revision())) : next;
     }
 
-    /** The record after the running template was tried too, or could not be. */
-    public TrialRecord afterControl(boolean failsAlike) {
+    /**
+     * The record after the running template was tried too, or could not be.
+     *
+     * @param doubt why the trial cannot judge the change; empty if the failure holds it
+     */
+    public TrialRecord afterControl(Optional<String> doubt) {
+        if (doubt.isEmpty()) {
+            return new TrialRecord(started, last.confirmed(last.at));
+        }
+        String message = "the trial cannot judge the change, because " + doubt.get() + ". In the trial pod: "
+                + (last.failure.ofConfiguration && !last.failure.error.isEmpty() ? last.failure.error : last.message);
         return new TrialRecord(
-                started,
-                failsAlike
-                        ? new Result(
-                                last.revision,
-                                State.Skipped,
-                                "the trial cannot judge the change, because the running template fails it in the same way. A container can check the variable SHARDWRIGHT_TRIAL: "
-                                        + last.message,
-                                last.at,
-                                last.pod,
-                                last.inputs,
-                                false,
-                                null)
-                        : last.confirmed(last.at));
+                started, new Result(last.revision, State.Skipped, message, last.at, last.pod, last.inputs, false, null));
     }
 
     public TrialRecord withoutResult() {

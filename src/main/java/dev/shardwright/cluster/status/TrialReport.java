@@ -5,6 +5,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.rules.TrialPlanner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,8 @@ final class TrialReport {
     /** The reason of the event for a pool whose nodes restart without a trial. */
     static final Reason SKIPPED = () -> "TrialSkipped";
 
-    private static final String CONSEQUENCE = "No node stops until the trial passes. It is repeated when the spec, or a"
+    private static final String CONSEQUENCE = "No node stops until the trial passes. It is repeated at least every "
+            + TrialPlanner.REPEATED.toMinutes() + " minutes, and when the spec, or a"
             + " Secret or ConfigMap of the pods changes. To go on without it, at the risk that a node stays down, set spec.update.trial: Never";
 
     private TrialReport() {}

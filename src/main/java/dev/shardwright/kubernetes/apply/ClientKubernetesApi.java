@@ -72,8 +72,8 @@ public final class ClientKubernetesApi implements KubernetesApi {
     }
 
     @Override
-    public void dryRunCreation(HasMetadata object) {
-        client.resource(object).dryRun().create();
+    public <T extends HasMetadata> T dryRunCreation(T object) {
+        return client.resource(object).dryRun().create();
     }
 
     @Override

@@ -47,8 +47,8 @@ public interface KubernetesApi {
     /** Asks the API server in a dry run whether it accepts the object. */
     void dryRun(HasMetadata object);
 
-    /** Asks the API server in a dry run whether it would create the object. */
-    void dryRunCreation(HasMetadata object);
+    /** Asks the API server in a dry run whether it would create the object. Returns it as admission has changed it. */
+    <T extends HasMetadata> T dryRunCreation(T object);
 
     /** Reads all objects of a kind in a namespace, also those of others. The namespace is null for a kind that has none. */
     <T extends HasMetadata> List<T> list(Class<T> kind, String namespace);

@@ -28,31 +28,25 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
     /** Kubernetes sets these while a host is cordoned or not well. They say nothing about a template. */
     private static final String TEMPORARY_TAINT = "node.kubernetes.io/";
 
-    /** What keeps the pod off this host; empty if nothing does. */
-    public Optional<String> obstacle(Node host) {
-        Optional<String> label = new TreeMap<>(Copies.of(wanted.getNodeSelector()))
+    /** What keeps the pod off this host. The pods of the host are read only if the stream gets as far as the room. */
+    public Stream<String> obstacles(Node host) {
+        Stream<String> labels = new TreeMap<>(Copies.of(wanted.getNodeSelector()))
                 .entrySet().stream()
                         .filter(entry -> !entry.getValue()
                                 .equals(host.getMetadata().getLabels().get(entry.getKey())))
-                        .map(Object::toString)
-                        .findFirst();
-        if (label.isPresent()) {
-            return Optional.of("lacks the label " + label.get() + " of nodeSelector");
-        }
-        if (SelectorMatch.required(wanted)
+                        .map(label -> "lacks the label " + label + " of nodeSelector");
+        Stream<String> affinity = SelectorMatch.required(wanted).stream()
                 .filter(selector -> !SelectorMatch.match(selector, host))
-                .isPresent()) {
-            return Optional.of("does not match the node affinity");
-        }
-        return Stream.ofNullable(host.getSpec())
+                .map(selector -> "does not match the node affinity");
+        Stream<String> taints = Stream.ofNullable(hasUnknownTolerations() ? null : host.getSpec())
                 .flatMap(spec -> spec.getTaints().stream())
                 .filter(taint -> !"PreferNoSchedule".equals(taint.getEffect())
                         && !taint.getKey().startsWith(TEMPORARY_TAINT))
                 .filter(taint -> UserContainers.each(wanted.getTolerations())
                         .noneMatch(toleration -> tolerates(toleration, taint)))
-                .findFirst()
-                .map(taint -> "has the taint " + taint.getKey() + ", which the pod does not tolerate")
-                .or(() -> shortage(host));
+                .map(taint -> "has the taint " + taint.getKey() + ", which the pod does not tolerate");
+        Stream<String> room = Stream.of(host).flatMap(same -> shortage(same).stream());
+        return Stream.of(labels, affinity, taints, room).flatMap(Function.identity());
     }
 
     private static boolean tolerates(Toleration toleration, Taint taint) {
@@ -69,9 +63,9 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
                 : new TreeMap<>(host.getStatus().getAllocatable());
         List<Pod> others = null;
         for (Map.Entry<String, Quantity> resource : allocatable.entrySet()) {
-            BigDecimal needed = QuotaUsage.ofPod(resource.getKey(), wanted);
+            BigDecimal needed = request(resource.getKey(), wanted);
             BigDecimal freed = name.equals(replaced.getSpec().getNodeName())
-                    ? QuotaUsage.ofPod(resource.getKey(), replaced.getSpec())
+                    ? request(resource.getKey(), replaced.getSpec())
                     : BigDecimal.ZERO;
             if (needed.compareTo(freed) <= 0) {
                 continue;
@@ -82,7 +76,7 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
                         ? podsOn.apply(name).stream().filter(this::stays).toList()
                         : others;
                 free = others.stream()
-                        .map(pod -> QuotaUsage.ofPod(resource.getKey(), pod.getSpec()))
+                        .map(pod -> request(resource.getKey(), pod.getSpec()))
                         .reduce(free, BigDecimal::subtract);
             }
             if (needed.compareTo(free) > 0) {
@@ -93,19 +87,36 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
         return Optional.empty();
     }
 
+    private static BigDecimal request(String resource, PodSpec pod) {
+        Quantity overhead = Copies.of(pod.getOverhead()).get(resource);
+        return QuotaUsage.ofPod(resource, pod).add(overhead == null ? BigDecimal.ZERO : overhead.getNumericalAmount());
+    }
+
     /** The scheduler evicts pods with a lower priority. */
     private boolean stays(Pod other) {
+        PodSpec ranked = isAdmitted(wanted) ? wanted : replaced.getSpec();
         boolean hasEnded = other.isMarkedForDeletion()
                 || (other.getStatus() != null
                         && text(other.getStatus().getPhase()).matches("Succeeded|Failed"));
         return !hasEnded
                 && !other.getMetadata().getUid().equals(replaced.getMetadata().getUid())
                 && Labels.label(other, Labels.TRIAL_OF).isEmpty()
-                && priority(other) >= priority(replaced);
+                && ("Never".equals(ranked.getPreemptionPolicy()) || priority(other.getSpec()) >= priority(ranked));
     }
 
-    private static int priority(Pod pod) {
-        return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0);
+    /** Admission gives each pod a priority. */
+    private static boolean isAdmitted(PodSpec pod) {
+        return pod.getPriority() != null;
+    }
+
+    /** Only admission shows what a new RuntimeClass tolerates. */
+    private boolean hasUnknownTolerations() {
+        String runtime = wanted.getRuntimeClassName();
+        return !isAdmitted(wanted) && runtime != null && !runtime.equals(replaced.getSpec().getRuntimeClassName());
+    }
+
+    private static int priority(PodSpec pod) {
+        return Objects.requireNonNullElse(pod.getPriority(), 0);
     }
 
     private static String text(String value) {

@@ -2,6 +2,7 @@ package dev.shardwright.kubernetes.pods;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.List;
@@ -65,6 +66,11 @@ public final class UserContainers {
                         .endSecurityContext()
                         .build()
                 : container;
+    }
+
+    /** The containers and the init containers. */
+    public static Stream<Container> all(PodSpec pod) {
+        return Stream.concat(each(pod.getContainers()), each(pod.getInitContainers()));
     }
 
     /** The entries of a list in a pod template, in which a user can write null. */

@@ -84,7 +84,10 @@ final class AdmissionCheck {
                     .flatMap(node -> node.view().pod().stream())
                     .toList();
             try {
-                places.find(wanted, running).ifPresent(lack -> findings.blocked.add(lack.message()));
+                places.find(wanted, running, pod -> forecast.seen()
+                                .frozenTemplate(forecast.cluster(), pool, Observation.revisionOf(pod))
+                                .map(template -> template.getSpec()))
+                        .ifPresent(lack -> findings.blocked.add(lack.message()));
             } catch (KubernetesClientException e) {
                 findings.unchecked.add("whether the changed pods have a host: " + Rejection.message(e));
             }

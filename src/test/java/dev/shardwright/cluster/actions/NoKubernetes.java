@@ -31,7 +31,7 @@ public class NoKubernetes implements KubernetesApi {
     }
 
     @Override
-    public void dryRunCreation(HasMetadata object) {
+    public <T extends HasMetadata> T dryRunCreation(T object) {
         throw unexpected("dryRunCreation");
     }
 

@@ -38,6 +38,10 @@ class PlaceCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             2   | ''                                                          | kubernetes.io/hostname | a   |
             3   | ''                                                          | kubernetes.io/hostname | a   | no room for the request cpu: 3, and its volume is bound
+            3   | priority: 1                                                 | kubernetes.io/hostname | a   |
+            3   | priority: 1, preemptionPolicy: Never                        | kubernetes.io/hostname | a   | no room
+            3   | runtimeClassName: new                                       | zone                   | one |
+            3   | runtimeClassName: new, priority: 0                          | zone                   | one | no other one fits
             500 | ''                                                          | zone                   | one | no other one fits
             1   | nodeSelector: {group: b}                                    | zone                   | one | no other one fits
             3   | nodeSelector: {group: b}, tolerations: [{operator: Exists}] | zone                   | one |
@@ -46,7 +50,23 @@ class PlaceCheckTest {
             """)
     void comparesTheChangedPodWithTheHostsThatReachItsVolume(
             String cpu, String placement, String key, String values, String cause) {
-        Pod running = pod("es-data-0", "1", "");
+        assertLack(pod("new", cpu, placement), "", "", key, values, cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodeSelector: {group: x}                      | nodeSelector: {group: x} | ''                       |
+            nodeSelector: {group: x}                      | nodeSelector: {group: x} | nodeSelector: {group: x} | group=x
+            nodeSelector: {group: x, zone: x}             | nodeSelector: {group: x} | ''                       | zone=x
+            nodeSelector: {group: x}, overhead: {cpu: 2}  | nodeSelector: {group: x} | ''                       | cpu: 3
+            nodeSelector: {group: x}, runtimeClassName: x | nodeSelector: {group: x} | ''                       | group=x
+            """)
+    void ignoresOnlyWhatAdmissionHasRemovedForTheRunningPod(String wanted, String template, String admitted, String cause) {
+        assertLack(pod("new", "1", wanted), template, admitted, "kubernetes.io/hostname", "a", cause);
+    }
+
+    private static void assertLack(Pod wanted, String template, String admitted, String key, String values, String cause) {
+        Pod running = pod("es-data-0", "1", admitted);
         List<Node> hosts = List.of(
                 host("a", "one", "{key: node.kubernetes.io/unschedulable, effect: NoSchedule}"),
                 host("b", "one", "{key: own, effect: NoSchedule}"),
@@ -81,7 +101,7 @@ class PlaceCheckTest {
                 .observe();
 
         assertThat(new PlaceCheck(api, seen)
-                        .find(pod("new", cpu, placement).getSpec(), List.of(running, running)).stream())
+                        .find(wanted.getSpec(), List.of(running, running), any -> Optional.of(pod("old", "1", template).getSpec())).stream())
                 .hasSize(cause == null ? 0 : 1)
                 .allSatisfy(lack -> assertThat(lack.message()).contains(cause));
         assertThat(lists).doesNotHaveDuplicates();

@@ -107,7 +107,33 @@ class TrialVerdictTest {
         TrialRecord.Failure ofTrial = failure("es-all-trial", "words", 1, log);
         TrialRecord.Failure ofControl = failure("es-all-trial" + TrialPod.CONTROL, container, exitCode, logOfControl);
 
-        assertThat(ofTrial.equals(ofControl)).isEqualTo(isSame);
+        assertThat(ofTrial.isLike(ofControl)).isEqualTo(isSame);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            containerStatuses: [{name: elasticsearch, state: {running: {}}}]                                  | elasticsearch
+            containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 0}}}]                    | elasticsearch
+            initContainerStatuses: [{name: agent, state: {running: {}}}, {name: wait, state: {running: {}}}]  | wait
+            initContainerStatuses: [{name: agent, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}] | agent
+            initContainerStatuses: [{name: agent, state: {terminated: {exitCode: 137}}}], containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 1}}}] | elasticsearch
+            phase: Failed, reason: Evicted, message: ephemeral local storage                                  | ''
+            initContainerStatuses: [{name: prepare, state: {running: {}}}]                                    |
+            initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 1}}}]                      |
+            containerStatuses: [{name: elasticsearch, state: {waiting: {reason: ErrImagePull}}}]              |
+            containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 78, message: bootstrap check vm.max_map_count}}}] |
+            """)
+    void eachFailureGetsAControlUnlessANodeWouldHaveItToo(String status, String container) {
+        Pod pod = Serialization.unmarshal("""
+                metadata: {name: trial, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+                spec: {nodeName: host, containers: []}
+                status: {%s}
+                """.formatted(Fixtures.NOW, status), Pod.class);
+
+        TrialVerdict verdict = TrialVerdict.of(pod, new World(Fixtures.cluster()).observe(), Fixtures.NOW.plusSeconds(610));
+
+        assertThat(verdict.state()).isEqualTo(State.Failed);
+        assertThat(verdict.unexplained().map(TrialRecord.Failure::container).orElse(null)).isEqualTo(container);
     }
 
     @Test

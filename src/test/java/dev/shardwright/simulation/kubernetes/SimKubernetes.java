@@ -95,8 +95,9 @@ public final class SimKubernetes implements KubernetesApi {
     }
 
     @Override
-    public void dryRunCreation(HasMetadata object) {
+    public <T extends HasMetadata> T dryRunCreation(T object) {
         interruptions.before("dry run " + ApiFault.name(object));
+        return object;
     }
 
     @Override

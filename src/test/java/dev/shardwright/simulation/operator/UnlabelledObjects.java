@@ -62,8 +62,8 @@ final class UnlabelledObjects implements KubernetesApi {
     }
 
     @Override
-    public void dryRunCreation(HasMetadata object) {
-        api.dryRunCreation(object);
+    public <T extends HasMetadata> T dryRunCreation(T object) {
+        return api.dryRunCreation(object);
     }
 
     @Override

@@ -55,6 +55,9 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
         /** Stores the result. */
         public record Finish(TrialRecord after) implements Step {}
 
+        /** Forgets a failure, so that a new trial starts. */
+        public record Forget(TrialRecord before) implements Step {}
+
         /** Forgets a failure if a Secret or a ConfigMap of the pod has changed since. */
         public record Reconsider(TrialRecord before) implements Step {}
     }
@@ -81,7 +84,11 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
         return !havePassed() && all.stream().allMatch(Trial::keepsTemplate);
     }
 
-    /** The pools whose first trial of this template is about to start. */
+    /**
+     * The pools whose first trial of this template is about to start. Their StatefulSets get a dry run, and the next
+     * reconcile follows at once. A stored refusal is left out: its template has had that dry run, and its check can end
+     * without a write, so reconciles would follow without a pause until the status is written.
+     */
     public List<NodePool> starting() {
         return in(State.Running).stream()
                 .filter(trial -> trial.step().orElse(null) instanceof Step.Start start && start.isFirst())

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
@@ -15,8 +16,11 @@ import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.context.Trials.Step;
 import dev.shardwright.cluster.plan.context.Trials.Trial;
 import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.resources.ForeignScripts;
+import dev.shardwright.cluster.resources.TrialControlRule;
 import dev.shardwright.cluster.resources.TrialPod;
 import dev.shardwright.cluster.resources.TrialRecord;
+import dev.shardwright.cluster.resources.TrialRecord.Failure;
 import dev.shardwright.cluster.resources.TrialRecord.Result;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -29,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Decides whether the changed pod template of one pool needs a trial, how far that is, and what to do next. */
@@ -37,9 +42,10 @@ public final class TrialPlanner {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
     /** A cause outside of Kubernetes, such as a missing image, can end without a sign. */
-    private static final Duration REPEATED = Duration.ofMinutes(15);
+    public static final Duration REPEATED = Duration.ofMinutes(15);
 
     private static final String CONTROLLING = "the running template is tried too, because the changed one has failed: ";
+    private static final String RECONSIDERING = "the operator checks whether an earlier failure of this template still applies";
     private static final String RESTART_TRIGGER = "spec.update.restartTrigger";
 
     private final ElasticCluster cluster;
@@ -151,6 +157,10 @@ public final class TrialPlanner {
         if (record.started().contains(wanted) || runningRevisions().contains(wanted)) {
             return Optional.empty();
         }
+        Optional<String> foreign = set.flatMap(existing -> ForeignScripts.addedTo(existing.getSpec().getTemplate().getSpec(), cluster, pool));
+        if (foreign.isPresent()) {
+            return Optional.of(refused(foreign.get()));
+        }
         Optional<Pod> current = pod("").filter(pod -> isUsable(pod, wanted));
         if (result.filter(Result::needsControl).isPresent()) {
             current.ifPresent(needed::add);
@@ -159,14 +169,25 @@ public final class TrialPlanner {
         return Optional.of(current.isPresent() ? withPod(current.get()) : withoutPod(pod("").isPresent()));
     }
 
+    /** The refusal is stored, so that it also holds while the nodes are down or hibernated. */
+    private Trial refused(String message) {
+        Result refusal = Result.withoutPod(wanted, State.Failed, message, now);
+        return trial(refusal, knownFailure().isPresent() ? Optional.empty() : Optional.of(new Step.Finish(withRunningRevisions().with(refusal))));
+    }
+
+    private TrialControlRule controlRule(Failure failure) {
+        return new TrialControlRule(failure, cluster, pool, set.orElseThrow().getSpec().getTemplate());
+    }
+
     private Trial control() {
         Optional<Pod> pod =
                 pod(TrialPod.CONTROL).filter(found -> isUsable(found, Observation.revisionOf(set.orElseThrow())));
         Optional<TrialVerdict> verdict =
                 pod.map(found -> TrialVerdict.of(found, seen, now)).filter(found -> found.state() != State.Running);
         if (verdict.isPresent()) {
+            TrialControlRule rule = controlRule(record.last().failure());
             TrialRecord after = record.afterControl(
-                    verdict.get().unexplained().equals(Optional.of(record.last().failure())));
+                    verdict.get().state() == State.Passed ? rule.afterStart() : verdict.get().unexplained().flatMap(rule::after));
             return trial(after.last(), Optional.of(new Step.Finish(after)));
         }
         pod.ifPresent(needed::add);
@@ -212,9 +233,11 @@ public final class TrialPlanner {
         if (verdict.staysUseful()) {
             needed.add(pod);
         }
-        boolean needsControl = failure.isEmpty()
+        Optional<Failure> controlled = failure.map(Result::failure);
+        boolean needsControl = controlled.isEmpty()
                 && keepsTemplate()
                 && verdict.unexplained().isPresent()
+                && !controlRule(verdict.unexplained().get()).refusesNewSetting()
                 && withRunningRevisions().started().contains(Observation.revisionOf(set.orElseThrow()));
         Result found = new Result(
                 wanted,
@@ -224,7 +247,7 @@ public final class TrialPlanner {
                 pod.getMetadata().getUid(),
                 Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""),
                 needsControl,
-                needsControl ? verdict.unexplained().orElseThrow() : null);
+                needsControl ? verdict.unexplained().orElseThrow() : controlled.orElse(null));
         TrialRecord after = withRunningRevisions().with(found);
         return trial(after.last(), Optional.of(new Step.Finish(after)));
     }
@@ -235,7 +258,7 @@ public final class TrialPlanner {
         Optional<Step> start = nameIsTaken || set.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Step.Start(withRunningRevisions(), needsPod, result.isEmpty(), now));
-        if (result.isEmpty() || isRefusalOfEarlierAttempt(result.get())) {
+        if (result.isEmpty() || (result.get().pod().isEmpty() && isOfEarlierAttempt())) {
             String message = nameIsTaken
                     ? "the earlier trial pod " + podName() + " is being deleted"
                     : "the operator checks that Kubernetes admits the changed pods";
@@ -243,18 +266,25 @@ public final class TrialPlanner {
         }
         boolean isDue = result.get().pod().isEmpty()
                 || !now.isBefore(result.get().time().plus(REPEATED));
+        if (isOfEarlierAttempt()) {
+            Step check = isDue ? new Step.Forget(record) : new Step.Reconsider(record);
+            return new Trial(pool, State.Running, RECONSIDERING, keepsTemplate(), Optional.of(check), List.of(now));
+        }
         return trial(result.get(), isDue ? start : Optional.of(new Step.Reconsider(record)));
     }
 
     /**
-     * A refusal stays stored after a revert, and its cause may be gone when the change comes again. It is reported only
+     * A failure stays stored after a revert, and its cause may be gone when the change comes again. It is reported only
      * after a new check.
      */
-    private boolean isRefusalOfEarlierAttempt(Result last) {
-        return last.pod().isEmpty()
-                && cluster.getStatus() != null
-                && cluster.getStatus().trials().stream()
-                        .noneMatch(reported -> pool.name().equals(reported.pool()));
+    private boolean isOfEarlierAttempt() {
+        ElasticClusterStatus status = cluster.getStatus();
+        if (status == null) {
+            return false;
+        }
+        boolean isCurrent = Objects.equals(status.observedGeneration(), cluster.getMetadata().getGeneration());
+        return status.trials().stream()
+                .noneMatch(reported -> pool.name().equals(reported.pool()) && (isCurrent || reported.state() == State.Failed));
     }
 
     private Trial trial(Result last, Optional<Step> step) {
