@@ -92,7 +92,8 @@ public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticCl
     static final String WAY_BACK = "(has(" + SNAPSHOT + ") && " + SNAPSHOT + ".state == 'Taken' ? '. Snapshot ' + "
             + SNAPSHOT + ".snapshot + ' in SnapshotRepository ' + " + SNAPSHOT + ".repository + ' has the data of ' + "
             + SNAPSHOT + ".from + ' from ' + " + SNAPSHOT + ".startedAt : '')"
-            + " + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version'";
+            + " + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
+            + " and, for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'";
 
     /** The setting cluster.name of the nodes. Kubernetes objects are named after the resource, and not after this. */
     public String clusterName() {

@@ -48,7 +48,7 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
         create(LONGEST_NAME, spec("8.19.4"));
         patiently().until(() -> statefulSet(POOL) != null);
 
-        update(LONGEST_NAME, spec("8.19.21"));
+        update(LONGEST_NAME, spec("8.19.21").replace("replicas: 1", "replicas: 2"));
         patiently().untilAsserted(() -> assertThat(condition(LONGEST_NAME, "Stalled").getMessage())
                 .contains("spec.update.snapshotBeforeUpgrade is true", "no writable SnapshotRepository"));
         client.resource("""

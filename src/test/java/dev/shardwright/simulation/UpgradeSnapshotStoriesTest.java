@@ -49,6 +49,7 @@ class UpgradeSnapshotStoriesTest {
                 d.advance(2 * MINUTE);
                 assertThat(d.world().member(node)).isPresent();
             }
+            assertThat(d.world().resource().condition("Ready", "True")).isPresent();
             d.crash("es-data-0");
             d.orphanPodsOf("es-master");
             d.advance(2 * MINUTE);
@@ -70,6 +71,18 @@ class UpgradeSnapshotStoriesTest {
             awaitSnapshot(d, 1);
             end(d, "Completed");
             assertUpgradedAfter(d, 1);
+        });
+    }
+
+    @Test
+    void upgradeWithoutARepositoryGoesOnWithAWarning() {
+        ScriptRunner.succeeds(spec(POOLS), 1, d -> {
+            d.apply(upgrade(POOLS, NOT_SET));
+            d.await("the warning", world -> world.resource().live().getStatus().findings().stream()
+                    .anyMatch(finding -> finding.message().contains("has no snapshot for a way back")));
+            d.settle();
+            assertThat(status(d).state()).isEqualTo(State.Skipped);
+            assertThat(status(d).message()).contains("no writable SnapshotRepository");
         });
     }
 

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.api.TrialPolicy;
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapRule;
@@ -26,6 +27,7 @@ import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.objects.KubernetesActionPlanner;
 import dev.shardwright.cluster.plan.objects.MetadataPlanner;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DamageRule;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
 import dev.shardwright.cluster.plan.rules.NodeRule;
@@ -47,6 +49,7 @@ import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,9 +110,9 @@ public final class Planner {
         PlanContext unheld =
                 new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, UpgradeHold.NONE, now);
         UpgradeHold upgrade = snapshots
-                .map(all -> UpgradeSnapshotPlanner.plan(unheld, all, () -> startsPod(unheld, off)))
+                .map(all -> UpgradeSnapshotPlanner.plan(unheld, all, () -> withNewTemplates(unheld, off).stream().anyMatch(node -> needsTemplate(node, unheld))))
                 .orElse(UpgradeHold.NONE);
-        PlanContext s = upgrade.holds()
+        PlanContext s = upgrade.keepsTemplates()
                 ? new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, upgrade, now)
                 : unheld;
         // During a takeover, each node must be able to go back as it came, and the cluster settings belong to others.
@@ -118,7 +121,7 @@ public final class Planner {
                 ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream())
                         .toList()
                 : List.of();
-        List<NodePlan> nodes = NodePlanner.plan(s, ignored(cluster, off)).stream()
+        List<NodePlan> nodes = (upgrade.awaitsFirstNode() ? withNewTemplates(unheld, off) : NodePlanner.plan(s, ignored(cluster, off))).stream()
                 .map(node -> node.with(replacements))
                 .toList();
         VotePlanner votes = new VotePlanner(s, nodes);
@@ -168,12 +171,24 @@ public final class Planner {
                 upgrade);
     }
 
-    /** Whether it is the turn of a node to get a new pod. */
-    private static boolean startsPod(PlanContext s, Set<NodeRule> off) {
-        return NodePlanner.plan(s, ignored(s.cluster(), off)).stream()
-                .anyMatch(node -> node.intent() == Intent.Create
-                        ? node.blockedBy().isEmpty()
-                        : node.intent() == Intent.Restart && node.isAboutToStop());
+    /** The plans of the nodes as if their StatefulSets had the templates of the spec. */
+    private static List<NodePlan> withNewTemplates(PlanContext s, Set<NodeRule> off) {
+        Set<NodeRule> rules = new HashSet<>(ignored(s.cluster(), off));
+        rules.add(NodeRule.StatefulSetOutdated);
+        return NodePlanner.plan(s, rules);
+    }
+
+    /** Whether it is the turn of a node to get the template of the spec, or a broken one may need it. */
+    private static boolean needsTemplate(NodePlan plan, PlanContext s) {
+        NodeView node = plan.view();
+        boolean isAdditional = node.ordinal() >= PoolSizes.existing(node.pool(), s.cluster(), s.seen()).orElse(0)
+                || s.seen().statefulSet(node.pool()).isEmpty();
+        return switch (plan.intent()) {
+            case Create -> plan.blockedBy().isEmpty() && (isAdditional || node.fails());
+            case Restart -> plan.isAboutToStop() && plan.state() != NodeCondition.State.Leaving;
+            case Remove -> node.pod().map(pod -> StuckPods.runsNothing(pod, s.now())).orElse(node.fails());
+            case Keep -> false;
+        };
     }
 
     /** A trial needs a StatefulSet. In an upgrade, a deleted one is created only after steps that wait for the trials. */

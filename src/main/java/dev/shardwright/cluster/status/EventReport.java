@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,7 @@ import java.util.Optional;
  */
 public final class EventReport {
     private static final Reason RESTARTING = () -> "RestartingNodes";
+    private static final Reason WITHOUT_SNAPSHOT = () -> "UpgradeWithoutSnapshot";
 
     private final EventWriter events;
 
@@ -45,6 +47,12 @@ public final class EventReport {
                         e::reason,
                         "pool " + e.pool() + ": " + e.message(),
                         now));
+        Optional.ofNullable(after.upgradeSnapshot())
+                .filter(next -> before.map(ElasticClusterStatus::upgradeSnapshot)
+                        .filter(last -> last.state() == next.state() && Objects.equals(last.to(), next.to()))
+                        .isEmpty())
+                .flatMap(next -> UpgradeFindings.warning(cluster, next))
+                .ifPresent(message -> events.write(cluster, EventWriter.Type.Warning, WITHOUT_SNAPSHOT, message, now));
         RestartStatus restart = after.lastRestart();
         if (restart != null && !Optional.of(restart).equals(before.map(ElasticClusterStatus::lastRestart))) {
             // With this key, a status that was lost during the change does not repeat the event.

@@ -85,7 +85,7 @@ final class Progress {
         SnapshotRules.Hold snapshots = report.plan().snapshots();
         return hasReplacement(report, VolumeReplacement.Phase.DELAY)
                 || (report.awaitsData() && report.hasSettledNodes())
-                || isBlocked(report, Set.of(NodeRule.SnapshotRunning))
+                || isBlocked(report, Set.of(NodeRule.SnapshotRunning, NodeRule.SnapshotNotTaken))
                 || MinReadyWait.end(report.plan().nodes()).isPresent()
                 || (snapshots.hibernation().isPresent() && snapshots.since().isPresent())
                 || report.facts()

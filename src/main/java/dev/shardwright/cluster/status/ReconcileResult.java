@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -307,13 +308,13 @@ public record ReconcileResult(
         return seen.elasticsearch().isShortOutage(now, UsableFacts.SHORT_OUTAGE);
     }
 
-    /** The nodes in the spec that are not members of the cluster. An additional one that a trial holds back is not missing. */
+    /** The nodes in the spec that are not members of the cluster. An additional one that is held back is not missing. */
     List<NodePlan> missing() {
         return plan.nodes().stream()
                 .filter(ReconcileResult::isWanted)
                 .filter(n -> n.state() != State.Member)
                 .filter(n -> n.intent() != NodePlanStatus.Intent.Create
-                        || !n.blockedBy().equals(Optional.of(NodeRule.TrialNotPassed)))
+                        || n.blockedBy().filter(Set.of(NodeRule.TrialNotPassed, NodeRule.SnapshotNotTaken)::contains).isEmpty())
                 .toList();
     }
 

@@ -55,6 +55,9 @@ public final class StatusPace {
                 status.clusterUUID(),
                 status.bootstrap(),
                 status.lastRestart(),
+                status.upgradeSnapshot() == null
+                        ? null
+                        : Arrays.<Object>asList(status.upgradeSnapshot().state(), status.upgradeSnapshot().since()),
                 PlannedChange.isIn(status),
                 status.recovery() == null ? null : status.recovery().state(),
                 status.recoveryPoint() == null

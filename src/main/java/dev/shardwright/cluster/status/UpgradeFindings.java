@@ -15,7 +15,7 @@ final class UpgradeFindings {
     private static final String PAGE = ". See docs/upgrade-elasticsearch.md#the-snapshot-before-an-upgrade";
 
     /** Leaves room for the way out. */
-    private static final int LONGEST_CAUSE = 1000;
+    private static final int LONGEST_CAUSE = 900;
 
     private UpgradeFindings() {}
 
@@ -29,13 +29,13 @@ final class UpgradeFindings {
                             FIELD + " is true, and the upgrade to " + status.to() + " has no snapshot: " + cause(status)
                                     + ". Correct this, and the upgrade continues. If that needs new pods, first set"
                                     + " spec.version back to " + status.from() + ". To upgrade without a way back, set "
-                                    + FIELD + ": false" + PAGE));
+                                    + FIELD + ": false" + exposure(report, status) + PAGE));
         }
         return upgrade.status().filter(status -> upgrade.holds() && status.since() != null).stream()
                 .map(status -> Finding.now(
                         ConditionReason.TakingSnapshot,
                         Finding.CLUSTER,
-                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status)));
+                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status) + exposure(report, status)));
     }
 
     /** After the upgrade, a user can do nothing about it. Then only status.upgradeSnapshot says it. */
@@ -54,6 +54,13 @@ final class UpgradeFindings {
                 ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
                         + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
                 : Optional.empty();
+    }
+
+    private static String exposure(ReconcileResult report, UpgradeSnapshotStatus status) {
+        return report.seen().versions().contains(status.to())
+                ? ". A StatefulSet got " + status.to() + " before this wait, so an evicted pod gets it too, unless you"
+                        + " set spec.version back"
+                : "";
     }
 
     private static String cause(UpgradeSnapshotStatus status) {

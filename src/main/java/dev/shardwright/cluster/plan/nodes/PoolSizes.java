@@ -53,7 +53,7 @@ public final class PoolSizes {
             Optional<Integer> existing = existing(pool.name(), cluster, s.seen());
             boolean first = s.seen().statefulSets().isEmpty() || mayElect(pool, s);
             int more = Math.max(0, TakeoverRules.startable(pool, s) - existing.orElse(0));
-            boolean waits = s.trials().holds(pool.name()) || s.upgrade().holds();
+            boolean waits = s.trials().holds(pool.name()) || s.upgrade().keepsTemplates();
             int allowed = first ? more : Math.clamp(room, 0, more);
             if (waits) {
                 allowed = 0;
@@ -73,7 +73,7 @@ public final class PoolSizes {
                 .forEach(pool -> {
                     int size = existing(pool, cluster, s.seen()).orElse(0);
                     Optional<NodePool> repaired =
-                            s.upgrade().holds() ? Optional.empty() : RemovedPools.toRepair(pool, size, s);
+                            s.upgrade().keepsTemplates() ? Optional.empty() : RemovedPools.toRepair(pool, size, s);
                     targets.add(target(pool, repaired, size - top(pool, size, s, removable), s));
                 });
         return List.copyOf(targets);

@@ -32,7 +32,7 @@ public enum NodeRule {
     TrialNotPassed(Set.of(Create, Restart, Remove), TrialPlanner::trialNotPassed),
 
     /** Before the first node gets a new version, the snapshot of update.snapshotBeforeUpgrade must have succeeded. */
-    SnapshotNotTaken(Set.of(Create, Restart), UpgradeHold::blocker),
+    SnapshotNotTaken(Set.of(Create, Restart, Remove), UpgradeHold::blocker),
 
     /** There must be fewer than update.maxSurge nodes above the required number; else an old node is removed first. */
     MaxSurgeReached(Set.of(Create), GeneralRules::maxSurgeReached),

@@ -7,6 +7,7 @@ import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class LastUpgrade {
                 .filter(snapshot -> !snapshot.hasFinished()
                         && (snapshot.getStatus() == null || snapshot.getStatus().uuid() == null))
                 .findFirst();
-        return new UpgradeHold(last, false, Optional.empty(), tooLate, Optional.empty());
+        return new UpgradeHold(last, false, false, Optional.empty(), tooLate, Optional.empty());
     }
 
     /** The end of the refusal of a downgrade. */
@@ -45,7 +46,8 @@ final class LastUpgrade {
                         .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository " + status.repository()
                                 + " has the data of " + status.from() + " from " + status.startedAt())
                         .orElse("")
-                + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version";
+                + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
+                + " and, for the Snapshots of all upgrades, kubectl get essnap -l " + Labels.BEFORE_UPGRADE_OF;
     }
 
     private static UpgradeSnapshotStatus ended(UpgradeSnapshotStatus pending, Optional<UpgradeSnapshotStatus> newest) {

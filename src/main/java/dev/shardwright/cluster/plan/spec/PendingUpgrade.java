@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * An upgrade in the spec that no node has begun. The pods decide this, because the status can be lost or outdated.
  *
- * @param from the version of all nodes
+ * @param from the highest version of the nodes
  */
 public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
     /** The result is also empty if the cluster has no data of its own: it has not formed, recovers, or is a drill. */
@@ -46,11 +46,19 @@ public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
         boolean areDownWithNewer = deployed.stream().anyMatch(version -> version.compareTo(from.get()) > 0)
                 && reported.isEmpty()
                 && seen.pods().stream().noneMatch(pod -> NodeCondition.of(pod).state() == NodeCondition.State.Member);
-        boolean hasBegun = deployed.size() > 1
-                || reported.size() > 1
-                || areDownWithNewer
-                || (deployed.contains(to.get()) && hasWantedImage(cluster, seen, nodes));
+        if (deployed.size() > 1 || reported.size() > 1) {
+            return duringAnother(Stream.concat(deployed.stream(), reported.stream()).sorted().toList(), to.get());
+        }
+        boolean hasBegun = areDownWithNewer || (deployed.contains(to.get()) && hasWantedImage(cluster, seen, nodes));
         return hasBegun ? Optional.empty() : Optional.of(new PendingUpgrade(from.get(), to.get()));
+    }
+
+    /** A new target continues the upgrade that is under way, unless it is a larger step. */
+    private static Optional<PendingUpgrade> duringAnother(List<ElasticVersion> ascending, ElasticVersion to) {
+        ElasticVersion highest = ascending.getLast();
+        boolean isPatch = ascending.getFirst().atLeast(highest.major(), highest.minor());
+        boolean isLarger = to.major() > highest.major() || (isPatch && !highest.atLeast(to.major(), to.minor()));
+        return isLarger ? Optional.of(new PendingUpgrade(highest, to)) : Optional.empty();
     }
 
     /** Whether any node has a higher version than this one, or gets it without a further step of the operator. */

@@ -91,11 +91,16 @@ public final class UpgradeSnapshotPlanner {
             return was(State.Taken) ? UpgradeHold.reporting(stored) : withoutClock(skipped("spec.update.snapshotBeforeUpgrade is false"));
         }
         // An upgrade that another rule blocks for days must not take a snapshot every hour.
-        boolean wasReleased = (was(State.Taken) || (was(State.Skipped) && !isRequired()))
-                && s.seen().versions().contains(upgrade.to().toString());
-        if (wasReleased && !startsPod.getAsBoolean()) {
-            return UpgradeHold.reporting(stored);
-        }
+        boolean hasTemplate = s.seen().versions().contains(upgrade.to().toString());
+        boolean isDecided = was(State.Taken) || (was(State.Skipped) && !isRequired() && hasTemplate);
+        boolean isBlocked = !startsPod.getAsBoolean();
+        UpgradeHold result = isDecided && isBlocked ? UpgradeHold.reporting(stored) : next();
+        return isBlocked && !hasTemplate && result.status().orElseThrow().state() == State.Taken
+                ? result.untilFirstNode()
+                : result;
+    }
+
+    private UpgradeHold next() {
         if (attempts.isEmpty()) {
             return start(since.orElse(s.now()));
         }
@@ -154,10 +159,11 @@ public final class UpgradeSnapshotPlanner {
     /** A status with a repository and without a name shows that the creation was tried. */
     private UpgradeHold create(String repository, boolean isLate) {
         UpgradeSnapshotStatus status = status(State.Pending, "its Snapshot is being created").toBuilder()
+                .name(null)
                 .repository(repository)
                 .build();
-        if (isLate && !isRequired() && attempts.isEmpty()) {
-            return stored.map(UpgradeSnapshotStatus::repository).isEmpty()
+        if (isLate && !isRequired()) {
+            return stored.filter(last -> last.repository() != null && last.name() == null).isEmpty()
                     ? renewal()
                     : result(status.toBuilder()
                             .state(State.Skipped)
@@ -193,7 +199,13 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeHold skipped(String why) {
-        return result(status(State.Skipped, why));
+        String earlier = s.bootstrap().uuid().stream()
+                .flatMap(snapshots::takenOf)
+                .filter(taken -> upgrade.from().toString().equals(taken.from()))
+                .findFirst()
+                .map(taken -> ". There is only the earlier Snapshot " + taken.name() + " from " + taken.startedAt())
+                .orElse("");
+        return result(status(State.Skipped, why + earlier));
     }
 
     private UpgradeHold waiting(String why) {
@@ -203,7 +215,7 @@ public final class UpgradeSnapshotPlanner {
     /** The operator's own write of a new begin causes no event. */
     private UpgradeHold hold(UpgradeSnapshotStatus status, boolean needsUser, Optional<Snapshot> create) {
         Instant again = since.isEmpty() && !needsUser ? s.now() : s.now().plus(RECHECK);
-        return new UpgradeHold(Optional.of(status), needsUser, create, Optional.empty(), Optional.of(again));
+        return new UpgradeHold(Optional.of(status), false, needsUser, create, Optional.empty(), Optional.of(again));
     }
 
     private static UpgradeHold result(UpgradeSnapshotStatus status) {
@@ -211,8 +223,7 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeSnapshotStatus status(State state, String message) {
-        return (attempts.isEmpty() ? UpgradeSnapshotStatusBuilder.builder() : UpgradeSnapshots.describe(attempts.getLast()))
-                .state(state)
+        return (attempts.isEmpty() ? UpgradeSnapshotStatusBuilder.builder().state(state) : UpgradeSnapshots.describe(attempts.getLast(), state))
                 .from(upgrade.from().toString())
                 .to(upgrade.to().toString())
                 .since(Timestamps.text(since.orElse(s.now())))

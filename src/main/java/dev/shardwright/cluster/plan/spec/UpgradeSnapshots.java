@@ -14,7 +14,6 @@ import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,16 +51,17 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
         return all.reversed().stream()
                 .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded")
                         && Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid))))
-                .map(snapshot -> describe(snapshot)
-                        .state(UpgradeSnapshotStatus.State.Taken)
+                .map(snapshot -> describe(snapshot, UpgradeSnapshotStatus.State.Taken)
                         .from(Labels.annotation(snapshot, Labels.UPGRADE_FROM).orElse(null))
                         .to(Labels.annotation(snapshot, Labels.UPGRADE_TO).orElse(null))
                         .build());
     }
 
-    static UpgradeSnapshotStatusBuilder describe(Snapshot snapshot) {
-        SnapshotStatus status = Objects.requireNonNullElse(snapshot.getStatus(), SnapshotStatus.none());
+    /** Only a snapshot that is a way back is shown with its name in the repository. */
+    static UpgradeSnapshotStatusBuilder describe(Snapshot snapshot, UpgradeSnapshotStatus.State state) {
+        SnapshotStatus status = state == UpgradeSnapshotStatus.State.Taken ? snapshot.getStatus() : SnapshotStatus.none();
         return UpgradeSnapshotStatusBuilder.builder()
+                .state(state)
                 .name(snapshot.getMetadata().getName())
                 .repository(snapshot.getSpec().repositoryRef().name())
                 .snapshot(status.snapshot())

@@ -161,6 +161,7 @@ class SpecRuleTest {
                 null,
                 null,
                 null,
+                null,
                 null));
         assertThat(check(cluster)).singleElement().satisfies(p -> assertThat(p.message())
                 .startsWith("spec.version: the cluster runs " + running)

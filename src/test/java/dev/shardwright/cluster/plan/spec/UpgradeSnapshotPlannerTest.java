@@ -14,8 +14,10 @@ import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
@@ -161,7 +163,9 @@ class UpgradeSnapshotPlannerTest {
         status = status.toBuilder().since(NOW.minusSeconds(1).toString()).build();
         succeed();
         end(snapshots.getLast(), "Completed", NOW.minus(Duration.ofDays(2)));
-        settle(released().answers(a -> a.shards("logs/0: es-data-0", "logs/1: es-data-1")));
+        Scene blocked = upgrade().answers(a -> a.shards("logs/0: es-data-0", "logs/1: es-data-1"));
+        assertThat(settle(blocked).nodes()).anyMatch(node -> node.blockedBy().equals(Optional.of(NodeRule.OnlyCopyOfShard)));
+        assertThat(settle(blocked.away("es-data-0")).pools()).allMatch(target -> target.pool().isEmpty());
         assertThat(snapshots).hasSize(1);
         assertThat(settle(released()).nodes()).allMatch(node -> !node.passed(NodeRule.SnapshotNotTaken));
         assertThat(snapshots).hasSize(2);
@@ -178,6 +182,38 @@ class UpgradeSnapshotPlannerTest {
                 Scene.running("all 1 master,data").version(OLD, NEW).away("es-all-0"))) {
             assertThat(settle(begun.with(REQUIRED)).upgrade()).isEqualTo(UpgradeHold.NONE);
         }
+    }
+
+    @Test
+    void onlyALargerStepDuringAnUpgradeIsANewUpgrade() {
+        Observation mixed = released().version("8.18.1", "8.18.2").current("es-data-1").facts(ElasticsearchFacts.NONE).observe();
+        assertThat(List.of("8.18.2", "8.18.3", "8.19.21", "9.0.8"))
+                .map(to -> PendingUpgrade.of(released().version("8.18.1", to).wanted(), mixed)
+                        .map(upgrade -> upgrade.from().toString())
+                        .orElse("begun"))
+                .containsExactly("begun", "begun", "8.18.2", "8.18.2");
+    }
+
+    @Test
+    void noNodeLeavesWhileItsReplacementIsHeld() {
+        Scene replaced = upgrade().wants("master 3 master", "other 2 data").with("update: {maxSurge: 0}");
+        assertThat(settle(replaced).nodes()).allMatch(node -> !node.passed(NodeRule.SnapshotNotTaken));
+    }
+
+    @Test
+    void secondAttemptThatIsNeverCreatedIsGivenUp() {
+        settle(upgrade());
+        end(snapshots.getLast(), "Partial", NOW.minusSeconds(61));
+        reconcile(upgrade());
+        snapshots.removeLast();
+        end(snapshots.getLast(), "Partial", NOW.minus(Duration.ofMinutes(12)));
+        settle(upgrade());
+        assertThat(status.state()).isEqualTo(State.Skipped);
+    }
+
+    @Test
+    void isImpossibleDuringATakeover() {
+        assertImpossible(upgrade().with("takeover: {clusterUUID: " + Fixtures.UUID + "}"), "spec.takeover");
     }
 
     @Test
@@ -203,6 +239,7 @@ class UpgradeSnapshotPlannerTest {
         assertThat(settle(scene).pools()).anyMatch(target -> target.pool().isPresent());
         assertThat(status.state()).isEqualTo(State.Skipped);
         assertThat(status.message()).contains(cause);
+        assertThat(status.snapshot()).isNull();
         UpgradeSnapshotStatus skipped = status;
         Plan required = reconcile(scene.with(REQUIRED));
         assertThat(required.upgrade().needsUser()).isTrue();
