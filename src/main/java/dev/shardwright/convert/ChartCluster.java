@@ -1,8 +1,9 @@
 package dev.shardwright.convert;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.api.Update;
 import dev.shardwright.kubernetes.Names;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,6 +43,7 @@ final class ChartCluster {
         Zones.convert(cluster);
         conversion.services(first.source().namespace());
         conversion.volumeRetention();
+        conversion.minReadySeconds();
         cluster.finish();
         return cluster;
     }
@@ -124,8 +126,8 @@ final class ChartCluster {
                 .forEach(service -> services.put(
                         service,
                         cluster.pools().stream()
-                                .filter(pool -> Placement.hasAll(
-                                        pool.labels(), service.peek().at("/spec/selector")))
+                                .filter(pool -> Selector.of(service.peek().at("/spec/selector"))
+                                        .matches(pool.labels()))
                                 .toList()));
         services.values().removeIf(List::isEmpty);
         services.forEach((service, pools) -> {
@@ -141,10 +143,6 @@ final class ChartCluster {
                 cluster.set("/http/service", fields, service);
             } else if (pools.size() == 1 && !pools.getFirst().json().has("service")) {
                 pools.getFirst().json().set("service", service(service));
-            } else {
-                service.get("spec", "selector")
-                        .warn("the operator creates no further Service for these nodes. Keep this" + " one, and select "
-                                + Labels.CLUSTER + ": " + cluster.name());
             }
         });
     }
@@ -155,6 +153,24 @@ final class ChartCluster {
         service.get("spec", "selector").skip();
         ObjectNode fields = cluster.spec().objectNode().put("type", "ClusterIP");
         return fields.setAll(ServiceFields.convert(service, Names.HTTP_PORT, cluster.resource()));
+    }
+
+    private void minReadySeconds() {
+        Map<Field, Integer> given = new LinkedHashMap<>();
+        for (PoolDraft pool : cluster.pools()) {
+            Field field = pool.source().get("minReadySeconds");
+            given.put(field, field.integer(0, Integer.MAX_VALUE).orElse(0));
+        }
+        int seconds = Math.min(Collections.max(given.values()), Update.MAX_MIN_READY_SECONDS);
+        if (seconds > 0) {
+            cluster.spec().withObjectProperty("update").put("minReadySeconds", seconds);
+        }
+        given.forEach((field, own) -> {
+            if (own != seconds) {
+                field.warn("update.minReadySeconds is the same for all pools, and at most "
+                        + Update.MAX_MIN_READY_SECONDS + ", so it is " + seconds + ". Check it");
+            }
+        });
     }
 
     /** Volumes are deleted only if the source deletes those of all pools. */

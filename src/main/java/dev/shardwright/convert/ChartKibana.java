@@ -227,7 +227,7 @@ final class ChartKibana {
         Map<String, String> labels = pod.labels();
         input.all("Service", document.source().namespace())
                 .filter(service -> !service.peek().at("/spec/selector").isEmpty()
-                        && Placement.hasAll(labels, service.peek().at("/spec/selector")))
+                        && Selector.of(service.peek().at("/spec/selector")).matches(labels))
                 .findFirst()
                 .ifPresent(service -> {
                     input.convert(service);

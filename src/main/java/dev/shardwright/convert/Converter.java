@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Converts the manifests of ECK, of Elastic's chart and of Bitnami's chart. It is a pure function. */
 public final class Converter {
@@ -32,7 +33,7 @@ public final class Converter {
      * @throws InvalidManifestException if a value has the wrong type, or if no valid resource is possible
      */
     public static Conversion convert(List<JsonNode> documents) {
-        return new Converter(new Input(documents)).convert();
+        return run(documents, Converter::convertAll);
     }
 
     /**
@@ -41,8 +42,17 @@ public final class Converter {
      * @param documents first a Kibana of ECK or a Deployment of Kibana, and then the objects that it can name
      */
     public static Conversion convertKibana(List<JsonNode> documents) {
-        Converter converter = new Converter(new Input(documents));
-        converter.kibana(converter.input.documents().getFirst(), true);
+        return run(documents, converter -> converter.kibana(converter.input.documents().getFirst(), true));
+    }
+
+    /** A pod can select those of a later document, so a second pass has the labels that the first one has found. */
+    private static Conversion run(List<JsonNode> documents, Consumer<Converter> pass) {
+        Converter converter = new Converter(new Input(documents, List.of()));
+        pass.accept(converter);
+        if (documents.stream().anyMatch(document -> document.findValue("labelSelector") != null)) {
+            converter = new Converter(new Input(documents, converter.groups()));
+            pass.accept(converter);
+        }
         return converter.result();
     }
 
@@ -52,7 +62,7 @@ public final class Converter {
                 .problems(Map.of()).stream().map(SpecProblem::message).toList();
     }
 
-    private Conversion convert() {
+    private void convertAll() {
         for (Field document : input.documents()) {
             if (EckFields.is(document, "Elasticsearch")) {
                 add(EckCluster.convert(document, input), document);
@@ -70,10 +80,15 @@ public final class Converter {
         }
         // After the clusters, because their Services show which of them such a Kibana uses.
         input.all("Deployment", "").forEach(this::deployment);
+        List<PodGroup> groups = groups();
         for (OldPods pods : oldPods) {
-            input.others(pods.document().source().namespace()).forEach(new Protections(pods)::check);
+            input.others(pods.document().source().namespace()).forEach(new Protections(pods, groups)::check);
         }
-        return result();
+        input.documents().forEach(new OtherSelectors(input, groups)::check);
+    }
+
+    private List<PodGroup> groups() {
+        return oldPods.stream().flatMap(pods -> pods.groups().stream()).toList();
     }
 
     /** The Kibana of a chart is often next to a cluster, and must not prevent the conversion of that. */

@@ -48,11 +48,12 @@ final class EckCluster {
         }
         nodeSets.forEach(nodeSet -> pool(nodeSet, statefulSets));
         InitContainers.convert(cluster);
-        cluster.pools().forEach(pool -> EckFields.checkInheritedMounts(pool.pod()));
         Zones.convert(cluster);
         metadata();
         service(spec.get("http", "service"));
         EckSecurity.convert(spec, cluster);
+        String scheme = cluster.spec().at("/http/tls/disabled").asBoolean() ? "http" : "https";
+        cluster.pools().forEach(pool -> pool.labels().put(LABEL + "http-scheme", scheme));
         changeBudget(spec.get("updateStrategy", "changeBudget"));
         volumeRetention(spec.get("volumeClaimDeletePolicy"));
         spec.get("podDisruptionBudget")
@@ -60,6 +61,7 @@ final class EckCluster {
                         "the operator always creates its own budgets, which follow the health of the cluster. Remove it");
         spec.get("remoteClusterServer", "enabled").skipIf(false);
         cluster.finish();
+        cluster.pools().forEach(pool -> EckFields.checkInheritedMounts(pool.pod()));
         return cluster;
     }
 
@@ -106,6 +108,7 @@ final class EckCluster {
         Map<String, String> labels = pool.labels();
         labels.put("common.k8s.elastic.co/type", "elasticsearch");
         labels.put(LABEL + "cluster-name", name);
+        labels.put(LABEL + "version", cluster.spec().path("version").asText());
         labels.put(LABEL + "statefulset-name", pool.statefulSet());
         for (NodeRole known : NodeRole.values()) {
             String role = known.elasticsearchName();
@@ -141,7 +144,7 @@ final class EckCluster {
     private void service(Field service) {
         Field selector = service.get("spec", "selector");
         List<PoolDraft> selected = cluster.pools().stream()
-                .filter(pool -> Placement.hasAll(pool.labels(), selector.peek()))
+                .filter(pool -> Selector.of(selector.peek()).matches(pool.labels()))
                 .toList();
         if (selected.isEmpty()) {
             selector.refuse("it selects no node set. Choose the pools with http.service.pools");

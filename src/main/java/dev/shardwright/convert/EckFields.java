@@ -100,7 +100,7 @@ final class EckFields {
         return secret;
     }
 
-    /** ECK gives each init container the mounts of the main container. */
+    /** ECK gives each init container the mounts of the main container. Call it when only copied ones are left. */
     static void checkInheritedMounts(SourcePod pod) {
         for (Field init : pod.initContainers()) {
             boolean needsFiles =

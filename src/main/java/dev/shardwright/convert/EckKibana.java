@@ -67,12 +67,13 @@ final class EckKibana {
         EckFields.tls(source.get("http", "tls"), spec);
         source.get("secureSettings").items(EckFields.MOST_SECRETS).forEach(this::secureSettings);
         Memory.resources(spec, pod.main().get("resources"), source.get("resources"));
-        EckFields.checkInheritedMounts(pod);
         refuseFilesOfEck(pod);
         kibana.finish(pod);
+        EckFields.checkInheritedMounts(pod);
         Map<String, String> labels = pod.labels();
         labels.put("common.k8s.elastic.co/type", "kibana");
         labels.put("kibana.k8s.elastic.co/name", name);
+        labels.put("kibana.k8s.elastic.co/version", spec.path("version").asText());
         return OldPods.ofKibana(input, document, kibana.resource(), labels);
     }
 

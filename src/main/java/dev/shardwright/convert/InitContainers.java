@@ -52,7 +52,7 @@ final class InitContainers {
 
     /** A container that also does something else stays. */
     private static Optional<Integer> mapCount(Field init) {
-        List<String> statements = statements(init);
+        List<String> statements = statements(SourcePod.commandLine(init));
         Optional<Integer> value = statements.stream()
                 .map(MAP_COUNT::matcher)
                 .filter(Matcher::find)
@@ -68,7 +68,7 @@ final class InitContainers {
 
     private static void plugins(ClusterDraft cluster, PoolDraft pool, Field init) {
         List<Matcher> statements =
-                statements(init).stream().map(INSTALL::matcher).toList();
+                statements(SourcePod.commandLine(init)).stream().map(INSTALL::matcher).toList();
         if (statements.isEmpty() || !statements.stream().allMatch(Matcher::matches)) {
             return;
         }
@@ -99,8 +99,8 @@ final class InitContainers {
         }
     }
 
-    private static List<String> statements(Field container) {
-        String script = String.join(" ", SourcePod.commandLine(container))
+    static List<String> statements(List<String> commandLine) {
+        String script = String.join(" ", commandLine)
                 .replaceFirst("^(\\S*env )?\\S*sh( -\\w+)+ ", "")
                 .replace("\\\n", " ")
                 .replaceAll("[\"']", "");

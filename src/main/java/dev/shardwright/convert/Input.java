@@ -21,8 +21,10 @@ final class Input {
     private final Set<Field> converted = new LinkedHashSet<>();
     private final Set<Field> read = new HashSet<>();
     private final List<Warning> notes = new ArrayList<>();
+    private final List<PodGroup> pods;
 
-    Input(List<JsonNode> all) {
+    Input(List<JsonNode> all, List<PodGroup> pods) {
+        this.pods = pods;
         documents = all.stream()
                 .flatMap(Input::objects)
                 .map(document -> Field.of(document, warnings))
@@ -43,6 +45,18 @@ final class Input {
 
     List<Field> documents() {
         return documents;
+    }
+
+    /** The pods of all resources, as the first pass of the conversion has found them. */
+    List<PodGroup> pods() {
+        return pods;
+    }
+
+    /** Whether a controller has created a document for another one of the input. */
+    boolean isGenerated(Field document) {
+        return document.peek().at("/metadata/ownerReferences").valueStream().anyMatch(owner -> find(
+                        owner.path("kind").asText(), owner.path("name").asText(), document)
+                .isPresent());
     }
 
     Stream<Field> all(String kind, String namespace) {
@@ -110,8 +124,12 @@ final class Input {
     }
 
     private static boolean isIn(String namespace, Field document) {
-        String own = document.source().namespace();
-        return own.equals(namespace) || own.isEmpty() || namespace.isEmpty();
+        return mayBeSame(namespace, document.source().namespace());
+    }
+
+    /** A document without a namespace can be applied in any. */
+    static boolean mayBeSame(String namespace, String other) {
+        return other.equals(namespace) || other.isEmpty() || namespace.isEmpty();
     }
 
     List<SourceObject> leftOut() {

@@ -163,6 +163,7 @@ final class KibanaDraft {
         skipVariablesWithKeys(pod);
         encryptionKeys();
         address();
+        Placement.convert(pod, input);
         ObjectNode config = config();
         ObjectNode template = PodOverlay.of(
                 pod,
@@ -219,7 +220,8 @@ final class KibanaDraft {
     }
 
     private static List<String> problems(JsonNode template) {
-        if (template.toString().contains("kibana.k8s.elastic.co/")) {
+        if (template.findValuesAsText("fieldPath").stream().anyMatch(path -> path.contains("kibana.k8s.elastic.co/"))
+                || template.path("metadata").toString().contains("kibana.k8s.elastic.co/")) {
             return List.of("the new pods do not have the labels of ECK. Add it to podTemplate with labels of your own");
         }
         return PodTemplateRule.problem(JSON.convertValue(template, MAP)).stream()

@@ -1,16 +1,13 @@
 package dev.shardwright.convert;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.convert.Selector.Requirement;
 import dev.shardwright.kubernetes.Labels;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Rules that keep pods apart. They select the old pods by labels that the new ones do not have. */
+/** The affinities and the spread of converted pods. They select the old pods by labels that the new ones do not have. */
 final class Placement {
     private static final String HOST = "kubernetes.io/hostname";
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -18,91 +15,76 @@ final class Placement {
 
     private Placement() {}
 
+    /** Also leaves out the rules that placement.spread expresses. */
     static void convert(ClusterDraft cluster, PoolDraft pool) {
-        Field affinity = pool.pod().spec().get("affinity");
-        for (Field term : affinity.get("podAntiAffinity", REQUIRED).items()) {
+        convert(pool.pod(), cluster.input());
+        Field apart = pool.pod().spec().get("affinity", "podAntiAffinity");
+        for (Field term : apart.get(REQUIRED).items()) {
             // The field spread is for the whole cluster. For a rule of one pool, it would need more hosts than before.
-            if (isPerHost(term)
-                    && selected(cluster, term).size() == cluster.pools().size()) {
+            if (isPerHostWithin(cluster, term)
+                    && cluster.pools().stream()
+                            .map(PoolDraft::labels)
+                            .allMatch(Selector.of(term.peek().path("labelSelector"))::matches)) {
                 cluster.set("/placement/spread", TextNode.valueOf("Required"), term);
                 term.skip();
             }
         }
-        for (Field weighted : affinity.get("podAntiAffinity", PREFERRED).items()) {
-            Field term = weighted.get("podAffinityTerm");
-            if (isPerHost(term) && !selected(cluster, term).isEmpty()) {
+        for (Field weighted : apart.get(PREFERRED).items()) {
+            if (isPerHostWithin(cluster, weighted.get("podAffinityTerm"))) {
                 weighted.skip();
             }
         }
+    }
+
+    static void convert(SourcePod pod, Input input) {
         Stream<Field> terms = Stream.of("podAffinity", "podAntiAffinity")
-                .map(affinity::get)
+                .map(pod.spec().get("affinity")::get)
                 .flatMap(rules -> Stream.concat(
                         rules.get(REQUIRED).items().stream(),
                         rules.get(PREFERRED).items().stream().map(weighted -> weighted.get("podAffinityTerm"))));
-        Stream.concat(terms, pool.pod().spec().get("topologySpreadConstraints").items().stream())
-                .forEach(term -> {
-                    List<PoolDraft> selected = selected(cluster, term);
-                    if (!selected.isEmpty()) {
-                        term.get("labelSelector").replace(selector(cluster, selected));
-                    }
-                });
+        Stream.concat(terms, pod.spec().get("topologySpreadConstraints").items().stream())
+                .forEach(term -> selectSuccessors(term, input));
     }
 
-    private static boolean isPerHost(Field term) {
-        return term.peek().size() == 2
-                && term.peek().path("topologyKey").asText().equals(HOST);
-    }
-
-    /** The pools that a rule selects; none if it works as it is, with labels that the new pods have too. */
-    private static List<PoolDraft> selected(ClusterDraft cluster, Field term) {
-        JsonNode selector = term.peek().path("labelSelector");
-        List<String> keys = Stream.concat(
-                        selector.path("matchLabels").propertyStream().map(Map.Entry::getKey),
-                        selector.path("matchExpressions").findValuesAsText("key").stream())
-                .toList();
-        List<PoolDraft> pools = cluster.pools().stream()
-                .filter(pool -> matches(selector, pool.labels()))
-                .toList();
-        boolean stillWorks = pools.stream().allMatch(pool -> keys.stream()
-                .filter(pool.labels()::containsKey)
-                .allMatch(key ->
-                        pool.pod().template().get("metadata", "labels", key).hasContent()));
-        return stillWorks ? List.of() : pools;
-    }
-
-    static boolean matches(JsonNode selector, Map<String, String> labels) {
-        return hasAll(labels, selector.path("matchLabels"))
-                && selector.path("matchExpressions").valueStream().allMatch(expression -> {
-                    String value = labels.get(expression.path("key").asText());
-                    boolean listed = value != null
-                            && ValueList.of(expression.path("values")).contains(value);
-                    return switch (expression.path("operator").asText()) {
-                        case "In" -> listed;
-                        case "NotIn" -> !listed;
-                        case "Exists" -> value != null;
-                        default -> value == null;
-                    };
-                });
-    }
-
-    static boolean hasAll(Map<String, String> labels, JsonNode wanted) {
-        return wanted.propertyStream()
-                .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey())));
-    }
-
-    static ObjectNode selector(ClusterDraft cluster, List<PoolDraft> pools) {
-        ObjectNode selector = JsonNodeFactory.instance.objectNode();
-        ObjectNode labels = selector.putObject("matchLabels").put(Labels.CLUSTER, cluster.name());
-        if (pools.size() == 1) {
-            labels.put(Labels.POOL, pools.getFirst().name());
-        } else if (pools.size() < cluster.pools().size()) {
-            ArrayNode names = selector.putArray("matchExpressions")
-                    .addObject()
-                    .put("key", Labels.POOL)
-                    .put("operator", "In")
-                    .putArray("values");
-            pools.forEach(pool -> names.add(pool.name()));
+    private static void selectSuccessors(Field term, Input input) {
+        Field selector = term.get("labelSelector");
+        SelectorRule rule = SelectorRule.of(selector, term.peek(), input.pods());
+        for (Field keys : List.of(term.get("matchLabelKeys"), term.get("mismatchLabelKeys"))) {
+            if (rule.groups().stream()
+                    .anyMatch(group -> ValueList.of(keys.peek()).stream().anyMatch(group::loses))) {
+                keys.warn("it is copied, but has a label of the old pods. Use " + Labels.CLUSTER + " or " + Labels.POOL);
+            }
         }
-        return selector;
+        if (!rule.changesMeaning() && !rule.needsEck()) {
+            return;
+        }
+        Optional<Selector> successor = rule.successor();
+        if (successor.isEmpty()) {
+            selector.warn("it is copied, but has labels that the new pods lack. " + rule.advice());
+            return;
+        }
+        selector.replace(successor.get().toJson());
+        if (rule.mayMeanOthers() || missesOtherWorkload(rule, successor.get(), input)) {
+            selector.warn("it now selects " + successor.get().text() + ". If it also meant pods that are not in the"
+                    + " input or are not converted, add a rule for them to podTemplate");
+        }
+    }
+
+    private static boolean missesOtherWorkload(SelectorRule rule, Selector successor, Input input) {
+        return input.documents().stream()
+                .filter(document -> !input.isGenerated(document))
+                .map(document -> SourcePod.labelsOf(document.peek().at("/spec/template")))
+                .filter(labels -> rule.old().matches(labels) && !successor.matches(labels))
+                .anyMatch(labels -> input.pods().stream()
+                        .noneMatch(group -> group.oldLabels().entrySet().containsAll(labels.entrySet())));
+    }
+
+    /** Whether a converted rule is only about hosts, and only about pods of this cluster. */
+    private static boolean isPerHostWithin(ClusterDraft cluster, Field term) {
+        return term.peek().size() == 2
+                && term.peek().path("topologyKey").asText().equals(HOST)
+                && Selector.of(term.get("labelSelector").rest())
+                        .requirements()
+                        .contains(Requirement.in(Labels.CLUSTER, List.of(cluster.name())));
     }
 }

@@ -88,7 +88,7 @@ final class PodOverlay {
                 throw container.get("name").invalid("is missing");
             }
             if (container.name().startsWith("elastic-internal-")) {
-                container.refuse("it changes a container of ECK, which does not exist here. Remove it");
+                LostWork.refuse(container, "it changes a container of ECK, which does not exist here. Remove it");
                 continue;
             }
             for (Field variable : container.get("env").items()) {
@@ -101,7 +101,8 @@ final class PodOverlay {
         pod.spec().get("containers").items().stream()
                 .filter(container ->
                         !container.equals(pod.main()) && !container.get("image").exists())
-                .forEach(container -> container.refuse(
+                .forEach(container -> LostWork.refuse(
+                        container,
                         "it has no image. Set one, or name it " + target.container() + " to change that container"));
     }
 
@@ -116,7 +117,7 @@ final class PodOverlay {
                     .filter(hasPassword)
                     .map(field -> container.equals(pod.main()) ? field : container)
                     .distinct()
-                    .forEach(part -> part.refuse(wayOut));
+                    .forEach(part -> LostWork.refuse(part, wayOut));
         }
         pod.template().get("metadata", "annotations").entries().stream()
                 .filter(hasPassword)
@@ -170,7 +171,7 @@ final class PodOverlay {
         Set<Field> later = new HashSet<>(parts);
         for (Field part : parts) {
             later.remove(part);
-            problems(later).stream().findFirst().ifPresent(part::refuse);
+            problems(later).stream().findFirst().ifPresent(problem -> LostWork.refuse(part, problem));
         }
     }
 

@@ -3,23 +3,15 @@ package dev.shardwright.convert;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Names;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Warns about the documents that limit access to the old pods or protect their data, and do not for the new ones. */
-record Protections(OldPods pods) {
-    /** The kinds of other projects that have rules for pods, with the place of their selector. */
-    private static final Map<String, String> SELECTORS = Map.of(
-            "CiliumNetworkPolicy", "endpointSelector",
-            "CiliumClusterwideNetworkPolicy", "endpointSelector",
-            "AuthorizationPolicy", "selector",
-            "PeerAuthentication", "selector",
-            "RequestAuthentication", "selector",
-            "SecurityGroupPolicy", "podSelector");
-
+/**
+ * Warns about the documents that limit access to the old pods or protect their data, where another selector would not help.
+ *
+ * @param all the pods of all converted resources
+ */
+record Protections(OldPods pods, List<PodGroup> all) {
     void check(Field document) {
         String kind = document.source().kind();
         if (!document.peek().path("spec").isObject()) {
@@ -31,55 +23,31 @@ record Protections(OldPods pods) {
             case "PodDisruptionBudget" -> budget(spec);
             case "StackConfigPolicy" -> stackPolicy(spec);
             case "Ingress", "HTTPRoute", "Route", "VirtualService", "IngressRoute", "CronJob" -> oldService(spec);
-            default -> {
-                if (SELECTORS.containsKey(kind) && pods.areLostBy(spec.peek().path(SELECTORS.get(kind)))) {
-                    spec.get(SELECTORS.get(kind))
-                            .warn("it does not select the new pods. Write the same rule for " + pods.newLabel());
-                }
-            }
+            default -> {}
         }
     }
 
+    /** Policies add up, so the operator's own opens the port also where this one selects the new pods. */
     private void networkPolicy(Field field) {
         JsonNode spec = field.peek();
-        JsonNode selector = spec.path("podSelector");
         List<String> types = ValueList.of(spec.path("policyTypes"));
-        // Policies add up, so the operator's own opens the port also where this one selects the new pods.
-        boolean isOpened = !pods.isKibana()
-                && !pods.resource().at("/spec/networkPolicy/disabled").asBoolean()
-                && pods.areSelectedBy(selector);
         boolean limitsIngress = (types.isEmpty() || types.contains("Ingress"))
-                && spec.path("ingress").valueStream().noneMatch(this::admitsAllClients);
-        if (limitsIngress && (isOpened || pods.areLostBy(selector))) {
+                && spec.path("ingress").valueStream().noneMatch(Protections::admitsAllClients);
+        boolean isOpened = !pods.isKibana()
+                && !pods.resource().at("/spec/networkPolicy/disabled").asBoolean();
+        List<String> owners =
+                SelectorRule.of(field.get("podSelector"), spec, pods.groups()).owners();
+        if (limitsIngress && isOpened && !owners.isEmpty()) {
             field.get("ingress")
-                    .warn(WaysOut.NETWORK_POLICY + " limits who reaches the old pods, and the new ones accept all."
-                            + (isOpened ? " Set networkPolicy.disabled, and write" : " Write") + " a policy for "
-                            + pods.newLabel());
-        }
-        boolean limitsEgress = (types.isEmpty() ? !spec.path("egress").isEmpty() : types.contains("Egress"))
-                && spec.path("egress")
-                        .valueStream()
-                        .noneMatch(rule ->
-                                rule.path("to").isEmpty() && rule.path("ports").isEmpty());
-        if (limitsEgress && pods.areLostBy(selector)) {
-            field.get("egress")
-                    .warn(WaysOut.NETWORK_POLICY + " limits what the old pods reach, and does not select the new ones."
-                            + " Write a policy for " + pods.newLabel());
-        }
-        boolean isPeer = Stream.of("ingress", "egress")
-                .flatMap(rules -> spec.path(rules).findValues("podSelector").stream())
-                .anyMatch(pods::areLostBy);
-        if (isPeer && !pods.areLostBy(selector)) {
-            field.warn(WaysOut.NETWORK_POLICY
-                    + " names the old pods as a peer, so it blocks the new ones. Add the peer " + pods.newLabel());
+                    .warn("this NetworkPolicy limits who reaches the old pods, and the new ones accept all. Set"
+                            + " networkPolicy.disabled, and write a policy for " + owners.getFirst());
         }
     }
 
-    private boolean admitsAllClients(JsonNode rule) {
-        int port = pods.isKibana() ? KibanaNames.PORT : Names.HTTP_PORT;
+    private static boolean admitsAllClients(JsonNode rule) {
         return rule.path("from").isEmpty()
                 && (rule.path("ports").isEmpty()
-                        || rule.path("ports").valueStream().anyMatch(entry -> includes(entry, port)));
+                        || rule.path("ports").valueStream().anyMatch(entry -> includes(entry, Names.HTTP_PORT)));
     }
 
     private static boolean includes(JsonNode entry, int port) {
@@ -88,19 +56,23 @@ record Protections(OldPods pods) {
                 || (first.asInt() <= port && port <= entry.path("endPort").asInt(first.asInt()));
     }
 
-    /** The operator's budgets allow one eviction from a healthy cluster. It has none for Kibana. */
+    /** The operator's budgets select the new nodes, and a pod with two budgets cannot be evicted. Kibana gets none. */
     private void budget(Field field) {
         JsonNode spec = field.peek();
-        JsonNode selector = spec.path("selector");
-        if (!pods.areLostBy(selector)) {
+        Field selector = field.get("selector");
+        if (pods.isKibana() || !SelectorRule.of(selector, spec, pods.groups()).changesMeaning()) {
             return;
         }
+        selector.skip();
+        SelectorRule rule = SelectorRule.of(selector, spec, all);
+        int count = rule.selected().stream().mapToInt(PodGroup::replicas).sum();
         JsonNode least = spec.path("minAvailable");
         boolean allowsNone = spec.path("maxUnavailable").asText().matches("0%?")
                 || least.asText().equals("100%")
-                || (least.isInt() && least.asInt() >= Math.max(1, pods.count(selector)));
-        if (pods.isKibana()) {
-            field.get("selector").warn("it does not select the new pods. Write the same rule for " + pods.newLabel());
+                || (least.isInt() && least.asInt() >= Math.max(1, count));
+        if (rule.owners().size() > 1) {
+            selector.warn("it counts the pods of several resources together. The operator's budgets count each cluster"
+                    + " alone, and no Kibana. Drain one host at a time");
         } else if (allowsNone) {
             field.warn("it allows no eviction of the old pods. The operator's budgets allow one while the cluster is"
                     + " healthy. Prevent drains of these hosts in another way");
@@ -108,13 +80,11 @@ record Protections(OldPods pods) {
     }
 
     private void stackPolicy(Field field) {
-        Map<String, String> labels = new HashMap<>();
         JsonNode source = pods.document().peek();
-        source.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
         Field part = field.get(pods.isKibana() ? "kibana" : "elasticsearch");
         if (source.path("apiVersion").asText().contains(".k8s.elastic.co/")
                 && !part.peek().isEmpty()
-                && Placement.matches(field.peek().path("resourceSelector"), labels)) {
+                && Selector.of(field.peek().path("resourceSelector")).matches(SourcePod.labelsOf(source))) {
             part.warn("only ECK applies it, so its settings, snapshots and role mappings end. Put them into config,"
                     + " secureSettings, a SnapshotRepository, a SnapshotSchedule or a ClusterContent");
         }

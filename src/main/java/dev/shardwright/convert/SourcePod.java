@@ -41,8 +41,12 @@ record SourcePod(Field template, Field main) {
 
     /** The labels of its pods, without using them. */
     Map<String, String> labels() {
+        return labelsOf(template.peek());
+    }
+
+    static Map<String, String> labelsOf(JsonNode object) {
         Map<String, String> labels = new HashMap<>();
-        template.peek().at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+        object.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
         return labels;
     }
 

@@ -10,7 +10,6 @@ public final class WaysOut {
     public static final String NEW_PASSWORD = "the user elastic gets a new password";
     public static final String ISSUED_HTTP_CERTIFICATE = "the operator issues the HTTP certificate";
     public static final String SECURITY_OFF = "security is off in this cluster";
-    public static final String NETWORK_POLICY = "this NetworkPolicy";
 
     private static final String UNKNOWN = "has no counterpart, or is unknown. Check its spelling, and look for a field"
             + " with the same purpose in docs/reference.md";
@@ -62,8 +61,9 @@ public final class WaysOut {
                     ".*volumeClaimTemplates\\[.*\\].spec",
                     "storage has only a size and classes, and claims are ReadWriteOnce. Choose volumes with a"
                             + " StorageClass, and fill them with a Restore"),
+            new Advice("spec.minReadySeconds", "a Kibana has no such field: its pods count as soon as they are ready"),
             new Advice(
-                    "spec.(updateStrategy|minReadySeconds|ordinals)",
+                    "spec.(updateStrategy|ordinals)",
                     "the operator numbers and restarts nodes by its own rules. Limit restarts with update.maxUnavailable"),
             new Advice(
                     "spec.persistentVolumeClaimRetentionPolicy",

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.cluster.Awareness;
-import java.util.List;
+import dev.shardwright.kubernetes.Labels;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,7 +87,9 @@ final class Zones {
                     .put("maxSkew", 1)
                     .put("topologyKey", key)
                     .put("whenUnsatisfiable", "DoNotSchedule")
-                    .set("labelSelector", Placement.selector(cluster, List.of(pool)));
+                    .withObject("/labelSelector/matchLabels")
+                    .put(Labels.CLUSTER, cluster.name())
+                    .put(Labels.POOL, pool.name());
         }
         ArrayNode zones = template.arrayNode();
         awareness.get("zones").items().forEach(zone -> zones.add(zone.requiredText()));

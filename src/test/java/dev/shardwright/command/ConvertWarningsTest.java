@@ -48,8 +48,8 @@ class ConvertWarningsTest {
             NetworkPolicy       | {podSelector: OLD, ingress: [{from: [{podSelector: {matchLabels: {a: b}}}]}]} | limits who reaches
             NetworkPolicy       | {podSelector: {}, policyTypes: [Ingress]}                   | limits who reaches
             NetworkPolicy       | {podSelector: OLD, ingress: [{ports: [{port: 9300}]}]}      | limits who reaches
-            NetworkPolicy       | {podSelector: OLD, policyTypes: [Egress]}                   | limits what the old pods reach
-            NetworkPolicy       | {podSelector: {matchLabels: {a: b}}, policyTypes: [Egress], egress: [{to: [{podSelector: OLD}]}]} | names the old pods
+            NetworkPolicy       | {podSelector: OLD, policyTypes: [Egress]}                   | spec.podSelector: it does not select
+            NetworkPolicy       | {podSelector: {matchLabels: {a: b}}, policyTypes: [Egress], egress: [{to: [{podSelector: OLD}]}]} | to[0].podSelector: it does not select
             CiliumNetworkPolicy | {endpointSelector: OLD}                                     | does not select the new pods
             AuthorizationPolicy | {selector: OLD}                                             | does not select the new pods
             PodDisruptionBudget | {selector: OLD, maxUnavailable: 0}                          | allows no eviction
@@ -67,7 +67,7 @@ class ConvertWarningsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            NetworkPolicy       | {podSelector: OLD, policyTypes: [Ingress, Egress], egress: [{}], ingress: [{ports: [{port: 9200}, {port: 9300}]}]}
+            NetworkPolicy       | {podSelector: {}, policyTypes: [Ingress, Egress], egress: [{}], ingress: [{ports: [{port: 9200}, {port: 9300}]}]}
             NetworkPolicy       | {podSelector: {matchLabels: {a: b}}, policyTypes: [Ingress]}
             NetworkPolicy       | {podSelector: {}, policyTypes: [Egress]}
             AuthorizationPolicy | {action: DENY}
