@@ -91,6 +91,12 @@ class MinReadyStoriesTest {
     }
 
     @Test
+    void poolWithoutTheChangeDoesNotDelayIt() {
+        ScriptRunner.succeeds(
+                FIRST, 2, d -> appliesWithoutWait(d, FIRST.replace("[master],", "[master], config: {node.attr.a: b},")));
+    }
+
+    @Test
     void upgradeWaitsBetweenGroupsZonesAndPools() {
         String first = spec(
                 "master: 3, data: 4",

@@ -7,11 +7,14 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ReadyTimeStatus;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,24 @@ class MinReadyRuleTest {
         Scene scene = changing("").pod(NEXT, pod -> pod.running().condition("Ready", "False", "2026-05-01T11:59:00Z"));
         assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
         scene.answers(a -> a.without(NEXT)).pod("es-master-0", pod -> pod.readySince("2026-05-01T11:59:50Z"));
+        assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
+    }
+
+    @Test
+    void rolloutRestartWaits() {
+        Scene scene = Scene.running("master 3 master", "data 3 data")
+                .with("update: {minReadySeconds: 300}")
+                .statefulSets(set -> set.getSpec()
+                        .setTemplate(set.getSpec().getTemplate().edit()
+                                .editMetadata()
+                                .addToAnnotations(Labels.RESTARTED_AT, "now")
+                                .endMetadata()
+                                .build()));
+        assertThat(scene.replaced()).containsExactly(CHANGED);
+
+        Pod restarted = Pods.of(scene.wanted(), "data", 2).ready().build();
+        restarted.getMetadata().getAnnotations().put(Labels.RESTARTED_AT, "now");
+        scene.podless(CHANGED).world(world -> world.pod(restarted));
         assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
     }
 
