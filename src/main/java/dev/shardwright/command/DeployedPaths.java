@@ -53,7 +53,7 @@ final class DeployedPaths {
                 continue;
             }
             String what = id + " leaves ./" + copy.source().folder()
-                    + ". If its other manifest is deployed separately, pruning deletes it here";
+                    + ". If its other manifest is deployed separately, it is deleted here or new there";
             ours.stream()
                     .filter(user -> user.id().equals(id) || user.names(copy.object()))
                     .forEach(user -> result.computeIfPresent(user.id(), (same, report) -> report.notJudging(what)));
@@ -70,7 +70,8 @@ final class DeployedPaths {
             return false;
         }
         if (to.folder().equals(to.root()) || from.folder().startsWith(to.folder())) {
-            return true;
+            // A kustomization that another one begins to include may not have been deployed before.
+            return from.origin() == Source.Origin.FILE;
         }
         // What deploys the folders need not be in the files. That of another cluster can be for another Kubernetes.
         boolean joinsCluster = isCluster(copy)

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.convert.text.Documents;
 import dev.shardwright.convert.text.SyntaxException;
-import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.files.Deployers;
 import java.util.ArrayList;
@@ -53,13 +52,13 @@ record OtherProducts(List<JsonNode> documents, TextFile rest) {
             json.path("data").properties().stream()
                     .filter(entry -> entry.getValue().asText().length() > LARGE)
                     .filter(entry -> !entry.getValue().asText().contains("-----BEGIN"))
-                    .forEach(entry -> entry.setValue(json.textNode(Digest.of(entry.getValue()))));
+                    .forEach(entry -> entry.setValue(json.textNode(Manifest.digest(entry.getValue().asText()))));
         }
         if (NEEDED_WHOLE.matcher(object.id().kind()).matches()
                 || Deployers.isOne(object)
                 || json.toString().length() <= LARGE) {
             return json;
         }
-        return json.put("digest", Digest.of(json)).retain("apiVersion", "kind", "metadata", "digest");
+        return json.put("digest", Manifest.digest(json.toString())).retain("apiVersion", "kind", "metadata", "digest");
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.command.Environments.Source;
 import dev.shardwright.command.Environments.Source.Origin;
-import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.schema.Kinds;
 import java.io.File;
@@ -184,7 +183,7 @@ final class PreviewInput {
                 throw new InvalidInputException(why);
             }
             unread.add(base.relativize(overlay));
-            skip(why, base.relativize(overlay), text, MAY_MATTER.matcher(text).find() || text.contains("secretGenerator"));
+            skip(why, base.relativize(overlay), text, text.contains(Kinds.API_VERSION));
         }
 
         private String textOf(Path overlay) {
@@ -228,7 +227,7 @@ final class PreviewInput {
     }
 
     private void skip(String why, Path path, String text, boolean alwaysMatters) {
-        skipped.add(new Skipped(why, alwaysMatters ? Optional.empty() : Optional.of(path + Digest.ofText(text))));
+        skipped.add(new Skipped(why, alwaysMatters ? Optional.empty() : Optional.of(path + Manifest.digest(text))));
     }
 
     static String shown(Path path) {

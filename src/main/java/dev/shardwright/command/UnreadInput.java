@@ -1,16 +1,17 @@
 package dev.shardwright.command;
 
-import dev.shardwright.kubernetes.ShortList;
-import dev.shardwright.kubernetes.ShortText;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.files.Deployers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Names the input of a preview that can matter, and that was not read or understood. */
 final class UnreadInput {
+    private static final int MOST_PATHS = 40;
+
     private UnreadInput() {}
 
     static List<String> of(PreviewInput next, Optional<PreviewInput> old) {
@@ -38,10 +39,12 @@ final class UnreadInput {
 
     /** A line with all paths that were not read. It is printed as it is, also in Markdown. */
     static Optional<String> paths(PreviewInput input) {
-        List<String> paths = input.unread.stream()
-                .map(path -> "`" + ShortText.of(path.toString().replaceAll("[^\\w./ -]", "?"), 80) + "`")
-                .toList();
-        return paths.isEmpty() ? Optional.empty() : Optional.of("paths that were not read: " + ShortList.of(paths, 40));
+        String paths = input.unread.stream()
+                .limit(MOST_PATHS)
+                .map(path -> "`%.80s`".formatted(path.toString().replaceAll("[^\\w./ -]", "?")))
+                .collect(Collectors.joining(", "));
+        String more = input.unread.size() > MOST_PATHS ? " and " + (input.unread.size() - MOST_PATHS) + " more" : "";
+        return paths.isEmpty() ? Optional.empty() : Optional.of("paths that were not read: " + paths + more);
     }
 
     private static List<String> onlyIn(List<PreviewInput.Skipped> one, List<PreviewInput.Skipped> other) {

@@ -3,6 +3,7 @@ package dev.shardwright.preview;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.references.Reference;
 import dev.shardwright.kubernetes.references.Reference.Use;
 import dev.shardwright.kubernetes.references.ReferenceFields;
@@ -58,6 +59,11 @@ public record Manifest(ResourceId id, ObjectNode json) {
         return group.toLowerCase(Locale.ROOT).startsWith(GROUP.substring(0, GROUP.indexOf('.')))
                 || Spelling.closest(group, List.of(GROUP)).isPresent()
                 || (!apiVersion.contains("/") && Kinds.type(id.kind()).isPresent());
+    }
+
+    /** What stands for a text that is only compared. */
+    public static String digest(String text) {
+        return Digest.ofText(text);
     }
 
     public boolean isSecret() {

@@ -102,6 +102,29 @@ class ReferencedObjectsTest {
                 .doesNotContain("loss:");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "{kind: HTTPRoute, metadata: {name: a}, spec: {rules: [{backendRefs: [{name: search-http}]}]}}",
+        "{kind: CustomResourceDefinition, metadata: {name: elasticclusters.shardwright.dev}}",
+        "{kind: HelmRelease, metadata: {name: a}, spec: {chart: {spec: {chart: shardwright}}}}",
+        "{nodePools: [{replicas: 3}]}"
+    })
+    void somethingLeavesThatNoSpecNames(String object) {
+        preview(CLUSTER + "---\n" + object, CLUSTER, 3);
+    }
+
+    @Test
+    void aSecretThatIsInUseEntersTheFiles() {
+        preview(USERS, USERS + secret("shop-login", "username: shop, password: hidden, roles: viewer"), 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pod-security.kubernetes.io/enforce, 3", "team, 0"})
+    void itsNamespaceGetsALabel(String label, int exitCode) {
+        String files = CLUSTER.replace("name: search", "name: search\n  namespace: a");
+        preview(files + object("Namespace", "a", ""), files + object("Namespace", "a, labels: {" + label + ": restricted}", ""), exitCode);
+    }
+
     private static String withPod(String spec) {
         return CLUSTER + "      podTemplate: {spec: {" + spec + "}}\n";
     }

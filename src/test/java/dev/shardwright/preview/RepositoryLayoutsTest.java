@@ -197,13 +197,17 @@ class RepositoryLayoutsTest {
     }
 
     @Test
-    void aFolderIsNoLongerIncluded() throws IOException {
+    void aFolderIsSwitchedOffOrOn() throws IOException {
         both("es/search.yaml", CLUSTER);
         both("es/kustomization.yaml", "resources: [search.yaml]");
         both("s.yaml", secret("s", "a: b"));
         write("old/kustomization.yaml", "resources: [s.yaml, es]");
         write("new/kustomization.yaml", "resources: [s.yaml]");
         assertThat(preview(3)).contains("ElasticCluster search leaves");
+
+        write("old/kustomization.yaml", "resources: [s.yaml]");
+        write("new/kustomization.yaml", "resources: [s.yaml, es]");
+        assertThat(preview(3)).contains("new there");
     }
 
     @ParameterizedTest
@@ -344,6 +348,15 @@ class RepositoryLayoutsTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void anUnchangedRemoteBaseOfAnotherProductIsOnlyNamed() throws IOException {
+        kubectl = folder.resolve("none").toString();
+        both("search.yaml", CLUSTER);
+        both("infra/s.yaml", secret("s", "a: b"));
+        both("infra/kustomization.yaml", "resources: [s.yaml, 'file://" + folder + "/repository']");
+        assertThat(preview(0, "--no-remote")).contains("infra");
     }
 
     @Test

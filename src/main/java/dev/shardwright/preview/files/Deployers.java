@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record Deployers(List<Manifest> before, List<Manifest> after) {
     private static final Set<String> KINDS = Set.of("Kustomization", "HelmRelease", "Application", "ApplicationSet");
     private static final Pattern OF_OURS =
-            Pattern.compile("shardwright[.]dev|nodePools|kind\\W+(" + String.join("|", Kinds.names()) + ")\\b");
+            Pattern.compile("shardwright|nodePools|kind\\W+(" + String.join("|", Kinds.names()) + ")\\b");
 
     /** A line for each change that can reach our resources. */
     public List<String> changes() {
@@ -38,7 +38,7 @@ public record Deployers(List<Manifest> before, List<Manifest> after) {
     }
 
     public static boolean isOne(Manifest object) {
-        return KINDS.contains(object.id().kind()) || isKustomization(object);
+        return KINDS.contains(object.id().kind()) || isKustomization(object) || namesOurs(object);
     }
 
     /** The paths that these objects deploy, each with whether its subfolders are included. */
@@ -71,7 +71,8 @@ public record Deployers(List<Manifest> before, List<Manifest> after) {
     }
 
     private static boolean namesOurs(Manifest other) {
-        return KINDS.contains(other.id().kind())
+        // The values of a chart have no kind.
+        return (KINDS.contains(other.id().kind()) || Set.of("", "CustomResourceDefinition").contains(other.id().kind()))
                 && OF_OURS.matcher(other.json().toString()).find();
     }
 

@@ -13,6 +13,7 @@ import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.schema.Spelling;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What changed objects of other products do to the resources that name them. */
 final class OtherObjects {
@@ -35,6 +36,8 @@ final class OtherObjects {
                 report = misspelled(report, reference);
             } else if (!old.isEmpty() && next.isEmpty()) {
                 report = removed(report, reference, old.getFirst().id());
+            } else if (old.isEmpty() && !next.isEmpty() && plain.change() == Change.UNCHANGED && reference.kind().matches("Secret|ConfigMap")) {
+                report = report.notJudging(reference.field() + ": " + next.getFirst().id() + " is new in the files, and can replace other values");
             } else if (plain.change() != Change.NEW && !user.targets(reference, changed).isEmpty()) {
                 report = edited(report, reference, old, next, user);
             }
@@ -44,6 +47,12 @@ final class OtherObjects {
             if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
                 return report.unknown("the values of its placeholders: " + other.id() + " has changed");
             }
+            if (leadsTo(other, user) && before.contains(other)) {
+                Reference whole = new Reference("", other.id().kind(), "", other.id().name(), List.of(), Use.POD);
+                if (!new UsedContent(user.targets(whole, after), whole).equalsThatOf(new UsedContent(List.of(other), whole))) {
+                    return report.notJudging("whether clients still reach it: " + other.id() + " is changed or removed");
+                }
+            }
             if (user.id().namespace().isEmpty()
                     && other.id().kind().equals("Namespace")
                     && after.stream().noneMatch(kept -> kept.id().equals(other.id()))) {
@@ -51,6 +60,13 @@ final class OtherObjects {
             }
         }
         return report;
+    }
+
+    /** The Services of a resource begin with its name, and its pods have that in a label. */
+    private static boolean leadsTo(Manifest other, Manifest user) {
+        return user.id().kind().matches("ElasticCluster|Kibana")
+                && other.id().kind().matches("Ingress|.*Route|.*Service|.*NetworkPolicy")
+                && other.json().path("spec").toString().matches(".*\"" + Pattern.quote(user.id().name()) + "[-\"].*");
     }
 
     private ResourceReport misspelled(ResourceReport report, Reference reference) {

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The values that reach a resource from the objects behind one of its references. */
 final class UsedContent {
@@ -22,6 +24,7 @@ final class UsedContent {
                     + "|\\w+/(apiVersion|type|allowVolumeExpansion|(sops|status|spec/resources)/.*"
                     + "|spec/(refreshInterval|renewBefore|duration))");
 
+    private static final Pattern FOR_PODS = Pattern.compile("/enforce|istio|inject|node-selector|amazonaws|gke[.]io|azure");
     private static final Pattern KEY = Pattern.compile("\\w+/(?:data|stringData|binaryData|spec/encryptedData)/(.*)");
     private static final Pattern LINES = Pattern.compile(".*/(users|users_roles|roles[.]yml|.*[.](crt|pem))");
 
@@ -41,6 +44,13 @@ final class UsedContent {
             }
             add(object.id().kind(), json);
             values.put("in " + object.id().namespace(), "");
+            // With these, a Namespace or a ServiceAccount changes which pods start, and how.
+            values.put("for pods", Stream.of("labels", "annotations")
+                    .flatMap(part -> json.path("metadata").path(part).propertyStream())
+                    .filter(entry -> FOR_PODS.matcher(entry.getKey()).find())
+                    .map(entry -> entry.getKey() + "=" + entry.getValue())
+                    .sorted()
+                    .collect(Collectors.joining(",")));
             // A template of an ExternalSecret replaces all other keys.
             values.put("template", json.at("/spec/target/template/data").toString());
         }
