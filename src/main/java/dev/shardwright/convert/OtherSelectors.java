@@ -67,8 +67,8 @@ record OtherSelectors(Input input, List<PodGroup> pods) {
             boolean hasLabels = value.isObject() && value.valueStream().allMatch(JsonNode::isValueNode);
             if (Selector.hasMatchFields(value) || ((isNamedSo || isInSelector) && hasLabels)) {
                 checkSelector(field, SelectorRule.of(field, beside, pods));
-            } else if (isNamedSo && value.isTextual()) {
-                checkText(field, SelectorRule.of(field, beside, pods).groups());
+            } else if (value.isTextual()) {
+                checkText(field, isNamedSo, SelectorRule.of(field, beside, pods).groups());
             } else {
                 search(field, isNamedSo || isInSelector);
             }
@@ -82,14 +82,26 @@ record OtherSelectors(Input input, List<PodGroup> pods) {
     }
 
     /** Each project has its own language for a selector in a text, so only its words are compared. */
-    private static void checkText(Field field, List<PodGroup> groups) {
-        List<String> words = List.of(field.peek().asText().split("[^\\w./-]+", -1));
+    private static void checkText(Field field, boolean isSelector, List<PodGroup> groups) {
+        String text = field.peek().asText();
+        List<String> words = isSelector ? List.of(text.split("[^\\w./-]+", -1)) : List.of();
         for (PodGroup group : groups) {
-            if (words.stream()
-                    .filter(group::loses)
-                    .anyMatch(key -> words.contains(group.oldLabels().get(key)) || words.contains("has"))) {
+            if (group.oldLabels().entrySet().stream()
+                    .filter(label -> group.loses(label.getKey()))
+                    .anyMatch(label -> words.containsAll(List.of(label.getKey(), label.getValue()))
+                            || isIn(text, label.getKey(), label.getValue()))) {
                 field.warn("it has a label of the old pods. The new ones have " + group.owner());
             }
         }
+    }
+
+    /** Finds a label as kubectl takes it, and a key of ECK also as Prometheus writes it. */
+    private static boolean isIn(String text, String key, String value) {
+        if (key.contains(".k8s.elastic.co/")) {
+            return text.contains(key)
+                    || text.contains(key.replace('.', '_').replace('/', '_').replace('-', '_'));
+        }
+        String label = key + "=" + value;
+        return text.contains(label) && List.of(text.split("[\\s,'\"]+|--selector=", -1)).contains(label);
     }
 }

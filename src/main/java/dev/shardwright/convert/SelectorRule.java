@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The rule for all selectors: one that matches old pods must match their successors, and no other pods. {@link Placement}
@@ -26,10 +27,16 @@ record SelectorRule(Selector old, List<PodGroup> groups) {
     private static final Set<String> NAMES =
             Set.of("elasticsearch.k8s.elastic.co/statefulset-name", "app", "release", "app.kubernetes.io/instance");
 
+    /** Their selectors are for their own namespace by default. Another kind, such as a backup, may reach all. */
+    private static final Pattern LOCAL_KINDS = Pattern.compile(
+            "Elasticsearch|Kibana|Service|PodDisruptionBudget|(Cilium)?NetworkPolicy|(Pod|Service)Monitor");
+
     /** @param beside the object that has the selector. It can name other namespaces than that of the document */
     static SelectorRule of(Field selector, JsonNode beside, List<PodGroup> all) {
         Selector old = Selector.of(selector.peek());
-        boolean reachesAll = beside.has("namespaceSelector") || old.selectsNamespaces();
+        boolean isLocal = beside.has("topologyKey")
+                || LOCAL_KINDS.matcher(selector.source().kind()).matches();
+        boolean reachesAll = !isLocal || beside.has("namespaceSelector") || old.selectsNamespaces();
         List<String> namespaces = beside.path("namespaces").isEmpty()
                 ? List.of(selector.source().namespace())
                 : ValueList.of(beside.path("namespaces"));

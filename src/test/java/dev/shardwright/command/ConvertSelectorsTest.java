@@ -113,6 +113,10 @@ class ConvertSelectorsTest {
         CiliumNetworkPolicy | prod | {egress: [{toEndpoints: [{matchLabels: {'k8s:ES/cluster-name': shop}}]}]} | {SW/cluster: shop}
         CiliumNetworkPolicy | web  | {egress: [{toEndpoints: [{matchLabels: {ES/cluster-name: shop, io.cilium.k8s.namespace.labels.a: b}}]}]} | {SW/cluster: shop, io.cilium
         PodMonitor          | prod | {selector: {matchLabels: {ES/cluster-name: shop, ES/http-scheme: https}}} | {SW/cluster: shop}
+        PodDisruptionBudget | prod | {maxUnavailable: 1, selector: {matchLabels: {team: a}}}                | two budgets
+        Schedule            | ops  | {template: {labelSelector: {matchLabels: {ES/cluster-name: shop}}}}    | {SW/cluster: shop}
+        Job                 | prod | {args: [kubectl get pod -l app=logs-master]}                           | SW/cluster: logs
+        ScrapeConfig        | mon  | {sourceLabels: [__meta_kubernetes_pod_label_kibana_k8s_elastic_co_name]} | SW/kibana: ui
         GlobalNetworkPolicy | prod | {selector: ES/cluster-name == 'shop'}                                  | SW/cluster
         PodDisruptionBudget | prod | {maxUnavailable: 1, selector: {matchLabels: {ES/node-data: 'true'}}}   | several resources
         PodChaos            | prod | {selector: {labelSelectors: {ES/cluster-name: shop}}}                  | {SW/cluster: shop}
