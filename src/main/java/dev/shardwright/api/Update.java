@@ -7,7 +7,6 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.time.Duration;
 import java.util.List;
 
 /** How many nodes may change at the same time. */
@@ -96,8 +95,8 @@ public record Update(
         ignoreRules = Copies.of(ignoreRules).stream().distinct().toList();
     }
 
-    /** {@code minReadySeconds}, or zero if it is not set. */
-    public Duration minReady() {
-        return Duration.ofSeconds(minReadySeconds == null ? 0 : minReadySeconds);
+    /** The field itself stays null, so that a stored spec does not get it. */
+    public long minReadySecondsOrZero() {
+        return minReadySeconds == null ? 0 : minReadySeconds;
     }
 }

@@ -21,7 +21,7 @@ public final class UpdateNotes {
                     + ". Only a snapshot leads back: docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version");
             notes.add(snapshot(cluster, repositories));
         });
-        long seconds = (forecast.with(Intent.Restart).count() - 1) * cluster.getSpec().update().minReady().toSeconds();
+        long seconds = (forecast.with(Intent.Restart).count() - 1) * cluster.getSpec().update().minReadySecondsOrZero();
         if (seconds > 0) {
             notes.add("spec.update.minReadySeconds adds up to " + Math.ceilDiv(seconds, 60) + " min to these restarts");
         }

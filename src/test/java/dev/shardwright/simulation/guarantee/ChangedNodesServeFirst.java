@@ -20,7 +20,7 @@ final class ChangedNodesServeFirst implements Guarantee {
 
     @Override
     public void before(World world, TakeDown takeDown) {
-        Duration required = world.resource().live().getSpec().update().minReady();
+        Duration required = Duration.ofSeconds(world.resource().live().getSpec().update().minReadySecondsOrZero());
         if (required.isZero() || !takeDown.is(TakeDown.Kind.RESTART)) {
             return;
         }

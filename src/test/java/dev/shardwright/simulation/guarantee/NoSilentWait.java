@@ -42,7 +42,7 @@ final class NoSilentWait implements Guarantee {
             state = current;
             since = now;
         }
-        long requested = world.resource().live().getSpec().update().minReady().toMillis();
+        long requested = world.resource().live().getSpec().update().minReadySecondsOrZero() * 1_000;
         if (now - since > LONGEST + requested
                 && world.operator().uptime() > WATCHING
                 && !world.resource().live().getSpec().paused()) {

@@ -167,6 +167,6 @@ public final class MinReadyRule {
     }
 
     private static Duration required(PlanContext s) {
-        return s.cluster().getSpec().update().minReady();
+        return Duration.ofSeconds(s.cluster().getSpec().update().minReadySecondsOrZero());
     }
 }

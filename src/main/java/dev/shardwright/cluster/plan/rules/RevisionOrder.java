@@ -33,7 +33,7 @@ public final class RevisionOrder {
      * StatefulSet. Without it, a revert of a pool whose nodes have all restarted would look like a new change.
      */
     public static Stream<String> keptForReverts(PlanContext s) {
-        if (s.cluster().getSpec().update().minReady().isZero()) {
+        if (s.cluster().getSpec().update().minReadySecondsOrZero() == 0) {
             return Stream.empty();
         }
         return s.seen().statefulSets().stream()
