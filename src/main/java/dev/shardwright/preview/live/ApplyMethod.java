@@ -57,7 +57,7 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
     }
 
     /** Parses a JSON object; empty if the text is none. */
-    private static Optional<ObjectNode> object(String text) {
+    static Optional<ObjectNode> object(String text) {
         try {
             return JSON.readTree(text) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
         } catch (JsonProcessingException e) {
