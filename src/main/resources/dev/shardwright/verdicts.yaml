@@ -167,6 +167,8 @@ rules:
       - {field: lifecyclePolicies.NAME, is: [added], if: edit.text.contains('"delete"')}
       - {field: lifecyclePolicies.NAME.(policy|phases), is: [added, removed]}
       - {field: (indices|componentTemplates).NAME, is: [added], if: edit.text.contains('lifecycle')}
+  - notJudged: unless the cluster grants each role to this namespace, all access ends
+    edits: [{of: ElasticUser, field: roles, is: [ungranted]}]
   - notJudged: it gives full access
     edits:
       - {field: "roles|auth.grants|roleMappings.NAME(.roles)?", if: edit.text.contains('"superuser"'), is: [added, extended]}

@@ -100,6 +100,12 @@ class VerdictsTest {
     }
 
     @Test
+    void anotherRoleNeedsAGrantThatTheFilesShow() {
+        String spec = "clusterRef: {name: search, namespace: other}, roles: ";
+        check("[a]", "[a, b]", "not judged", roles -> resource("ElasticUser", "u", spec + roles));
+    }
+
+    @Test
     void aRenamedScheduleIsNoLoss() {
         check("one", "other", "not judged", name -> BACKED_UP + schedule(name, NIGHTLY, ""));
     }

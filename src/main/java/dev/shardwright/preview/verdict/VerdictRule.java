@@ -53,7 +53,8 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
             return;
         }
         JsonNode first = rules.isEmpty() ? UNSET : rules.getFirst();
-        if (first.has("planned") && !report.pools().isEmpty()) {
+        boolean isImplied = field.schema().has("default") && is("same", field);
+        if ((first.has("planned") && !report.pools().isEmpty()) || isImplied) {
             return;
         }
         if (before.containsKey(id) && after.containsKey(id)) {
@@ -95,6 +96,7 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
             case "lowered" -> Order.isLess(now.asText(), old.asText());
             case "extended" -> hasAll;
             case "reduced" -> hadAll && !hasAll;
+            case "ungranted" -> hasAll && !knowsGrants();
             case "longerGaps" -> RetentionPreview.hasLongerGaps(old.asText(), now.asText());
             case "shorterHistory" -> history(after) < history(before);
             case "sameHistory" -> history(after) >= history(before);
@@ -116,9 +118,19 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
         return RuleCheck.holds(condition.asText(), Map.of("self", spec(after), "oldSelf", spec(before), "edit", edit));
     }
 
+    /** Whether an ElasticUser needs no grant, or its cluster is known, so that a missing grant is a problem. */
+    private boolean knowsGrants() {
+        String name = spec(after).at("/clusterRef/name").asText();
+        String namespace = spec(after).at("/clusterRef/namespace").asText(id.namespace());
+        return namespace.equals(id.namespace())
+                || (!id.namespace().isEmpty() && after.containsKey(new ResourceId("ElasticCluster", namespace, name)));
+    }
+
+    /** How many minutes the snapshots reach back that maxCount keeps. */
     private long history(Map<ResourceId, JsonNode> side) {
         int count = spec(side).at("/retention/maxCount").asInt();
-        return count == 0 ? Long.MAX_VALUE : count * RetentionPreview.minutesPerRun(spec(side).path("schedule").asText());
+        String schedule = spec(side).path("schedule").asText();
+        return count == 0 ? Long.MAX_VALUE : count * RetentionPreview.minutesPerRun(schedule);
     }
 
     /** An object that leaves a spec stays in the cluster, or its deletion is a loss by itself. */
