@@ -15,6 +15,10 @@ public record PreviewFinding(String reason, String message, String place) {
         this(reason, message, "");
     }
 
+    public static PreviewFinding of(Enum<?> reason, String message) {
+        return new PreviewFinding(reason.name(), message);
+    }
+
     public static PreviewFinding of(Violation violation) {
         return new PreviewFinding(violation.type().name(), violation.message());
     }

@@ -38,6 +38,7 @@ public record ResourceReport(
         String environment) {
 
     public ResourceReport {
+        harmless = problems.isEmpty() ? harmless : List.of();
         problems = problems.stream().distinct().toList();
         warnings = warnings.stream().distinct().toList();
         blocked = blocked.stream().distinct().toList();
@@ -58,6 +59,10 @@ public record ResourceReport(
         public static Change between(ResourceId id, JsonNode before, JsonNode after) {
             return SpecField.ofResource(id.kind(), before, after).isEmpty() ? UNCHANGED : CHANGED;
         }
+    }
+
+    public static ResourceReportBuilder of(ResourceId id) {
+        return of(id, Change.UNKNOWN);
     }
 
     public static ResourceReportBuilder of(ResourceId id, Change change) {

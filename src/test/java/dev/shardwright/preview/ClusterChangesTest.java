@@ -9,7 +9,6 @@ import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ClusterChanges;
-import dev.shardwright.preview.live.Findings;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -140,9 +139,9 @@ class ClusterChangesTest {
     }
 
     private static ResourceReport report(Scene scene) {
-        Findings findings = new Findings();
+        ResourceReportBuilder findings = ResourceReport.of(new ResourceId("ElasticCluster", "default", "es"));
         ClusterChanges.describe(
                 Optional.empty(), new Forecast(scene.wanted(), scene.observe(), scene.plan(), Fixtures.NOW), findings);
-        return findings.report(new ResourceId("ElasticCluster", "default", "es"), ResourceReport.Change.CHANGED);
+        return findings.build();
     }
 }

@@ -13,11 +13,11 @@ import dev.shardwright.kubernetes.json.ClientJson;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.live.ClusterChanges;
 import dev.shardwright.preview.live.ElasticsearchReading;
-import dev.shardwright.preview.live.Findings;
 import dev.shardwright.preview.live.ReadState;
 import dev.shardwright.simulation.operator.SimResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -40,9 +40,9 @@ final class Previews {
     static ResourceReport live(World world, ElasticClusterSpec spec) {
         ElasticCluster current = world.resource().live();
         Forecast before = forecast(world, current, ElasticsearchFacts.NONE);
-        Findings findings = new Findings();
+        ResourceReportBuilder findings = ResourceReport.of(ID, ResourceReport.Change.CHANGED);
         ClusterChanges.describe(Optional.of(before), forecast(world, current.withSpec(spec), poll(world)), findings);
-        return findings.report(ID, ResourceReport.Change.CHANGED);
+        return findings.build();
     }
 
     static ResourceReport ofFiles(World world, ElasticClusterSpec old, ElasticClusterSpec spec) {

@@ -103,9 +103,7 @@ public final class Previewer {
             }
             reports.put(
                     manifest.id(),
-                    ResourceReport.of(manifest.id(), Change.UNKNOWN)
-                            .problems(problems)
-                            .build());
+                    ResourceReport.of(manifest.id()).problems(problems).build());
         }
         return manifests.stream()
                 .filter(manifest -> !manifest.isOurs() || !refused.contains(manifest.id()))
@@ -141,8 +139,8 @@ public final class Previewer {
         List<PreviewFinding> warnings =
                 withChecklist && report.problems().isEmpty() ? Checklist.warnings(resource, resources) : List.of();
         return ResourceReportBuilder.builder(report)
-                .problems(both(report.problems(), problems))
-                .warnings(both(report.warnings(), warnings))
+                .addProblems(problems)
+                .addWarnings(warnings)
                 .build();
     }
 
@@ -181,7 +179,7 @@ public final class Previewer {
         // Most Snapshots come from schedules, and are in no file.
         if (existing.isEmpty() && (names.isEmpty() || id.kind().equals("Snapshot"))) {
             return ResourceReportBuilder.builder(report)
-                    .unchecked(both(report.unchecked(), List.of(named + " is not in the files")))
+                    .addUnchecked(named + " is not in the files")
                     .build();
         }
         Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
@@ -191,11 +189,7 @@ public final class Previewer {
 
     private static ResourceReport warned(ResourceReport report, String message) {
         return ResourceReportBuilder.builder(report)
-                .warnings(both(report.warnings(), List.of(new PreviewFinding("ReferenceMissing", message))))
+                .addWarnings(new PreviewFinding("ReferenceMissing", message))
                 .build();
-    }
-
-    private static <T> List<T> both(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

@@ -2,16 +2,23 @@ package dev.shardwright.preview.files;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.SuppliedSecrets;
+import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.PoolChange.Action;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport.Change;
 import dev.shardwright.preview.ResourceReportBuilder;
+import dev.shardwright.preview.explain.PoolChanges;
+import dev.shardwright.preview.explain.RestartCauses;
+import dev.shardwright.preview.explain.UpdateNotes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Completes the report about an ElasticCluster from its old and its new manifest. */
 record ClusterReports(Instant now) {
@@ -29,7 +36,7 @@ record ClusterReports(Instant now) {
         problems.addAll(new SuppliedSecrets(files.cluster(), files.secrets(), now).problemsOfNewCluster());
         report.problems(findings(problems));
         if (isNew && problems.isEmpty() && !files.cluster().getSpec().paused()) {
-            report.pools(ClusterChange.all(plan.effective(), Action.ADD, List.of()));
+            report.pools(all(plan.effective(), Action.ADD));
         }
     }
 
@@ -49,7 +56,7 @@ record ClusterReports(Instant now) {
                 .problems(findings(problems))
                 .warnings(findings(new SuppliedSecrets(files.cluster(), files.secrets(), now).problemsOfNewCluster()));
         if (after.problems().isEmpty()) {
-            describe(new ClusterChange(before, after), report);
+            describe(before, after, report);
         }
     }
 
@@ -58,8 +65,7 @@ record ClusterReports(Instant now) {
             return;
         }
         FilePlan before = FilePlan.ofExisting(old, now);
-        report.nodes(before.effective().getSpec().totalReplicas())
-                .pools(ClusterChange.all(before.effective(), Action.REMOVE, List.of()));
+        report.nodes(before.effective().getSpec().totalReplicas()).pools(all(before.effective(), Action.REMOVE));
         if (old.cluster().getSpec().volumeRetention() == ElasticClusterSpec.VolumeRetention.Delete) {
             report.warnings(List.of(new PreviewFinding(
                     "VolumesDeleted",
@@ -70,21 +76,50 @@ record ClusterReports(Instant now) {
         }
     }
 
-    private static void describe(ClusterChange change, ResourceReportBuilder report) {
-        ElasticClusterSpec old = change.before().effective().getSpec();
-        ElasticClusterSpec spec = change.after().effective().getSpec();
-        List<PoolChange> pools = change.pools();
-        List<String> unchecked = new ArrayList<>(change.unchecked());
-        if (spec.paused()) {
-            report.blocked(pools.stream().map(PoolChange::whilePaused).toList());
+    private static List<PoolChange> all(ElasticCluster cluster, Action action) {
+        return cluster.getSpec().nodePools().stream()
+                .filter(pool -> pool.replicas() > 0)
+                .map(pool -> new PoolChange(pool.name(), action, RunningCluster.nodes(cluster, pool), List.of()))
+                .toList();
+    }
+
+    private static void describe(FilePlan before, FilePlan after, ResourceReportBuilder report) {
+        ElasticClusterSpec old = before.effective().getSpec();
+        RestartCauses causes = new RestartCauses(before.sources(), after.sources());
+        PoolChanges pools = new PoolChanges(Optional.of(before.forecast()), after.forecast(), Map.of(), causes);
+        if (after.effective().getSpec().paused()) {
+            report.addBlocked(pools.list().stream().map(PoolChange::whilePaused));
             return;
+        }
+        report.addNotes(UpdateNotes.of(after.forecast(), after.source().repositories()));
+        addNotes(old, after.effective().getSpec(), report.pools(pools.list()));
+        if (!before.keystore().generation().equals(after.keystore().generation())) {
+            report.addUnchecked("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD). By default it"
+                    + " does not, and the nodes restart");
         }
         if (old.paused() || (old.takesOver() && report.change() == Change.CHANGED)) {
             report.change(Change.UNKNOWN);
-            unchecked.add("earlier changes that " + (old.paused() ? "spec.paused" : "spec.takeover")
+            report.addUnchecked("earlier changes that " + (old.paused() ? "spec.paused" : "spec.takeover")
                     + " has held. They can restart nodes now: use preview with the cluster");
         }
-        report.pools(pools).notes(change.notes()).unchecked(unchecked);
+    }
+
+    private static void addNotes(ElasticClusterSpec old, ElasticClusterSpec spec, ResourceReportBuilder report) {
+        if (old.hibernate() && spec.hibernate()) {
+            report.addNotes("spec.hibernate is true: no node runs, and changes take effect when the nodes start");
+        }
+        for (NodePool pool : old.nodePools()) {
+            String from = pool.storage().size();
+            String to = spec.pool(pool.name()).orElse(pool).storage().size();
+            if (Quantities.isMore(to, from)) {
+                report.addNotes("spec.nodePools[" + pool.name() + "].storage.size: the volumes grow from " + from
+                        + " to " + to + ". A node restarts only if its volume cannot grow while it is in use");
+            }
+            if (pool.scalesItself()) {
+                report.addUnchecked("the size of the pool " + pool.name()
+                        + ", which autoscaling decides. It is taken to have " + pool.replicas() + " nodes");
+            }
+        }
     }
 
     private static boolean isTooLarge(ElasticCluster cluster, ResourceReportBuilder report) {

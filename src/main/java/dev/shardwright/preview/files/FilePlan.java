@@ -3,12 +3,10 @@ package dev.shardwright.preview.files;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.cluster.NodeIdentities;
 import dev.shardwright.cluster.observation.Observation;
-import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.SuppliedSecrets;
@@ -65,29 +63,18 @@ record FilePlan(
         asked.setStatus(status);
         EffectiveSpec.Draft draft = EffectiveSpec.draft(asked, source.repositories(), found);
         Keystore keystore = source.after(stored, found, now);
-        Observation seen = found.with(keystore.generation(), Optional.empty());
-        ElasticCluster effective = draft.complete(seen).cluster();
-        Plan plan = Planner.plan(effective, seen, now);
+        Forecast.Keystore planned = new Forecast.Keystore(keystore.generation(), Optional.empty(), List.of());
+        Forecast forecast = Forecast.of(draft, found, planned, now);
 
         List<Problem> problems = new ArrayList<>();
-        plan.problems().stream()
+        forecast.plan().problems().stream()
                 .filter(problem -> OF_SPEC.contains(problem.reason()))
                 .forEach(problems::add);
         problems.addAll(keystore.problems());
         problems.addAll(new SuppliedSecrets(asked, source.secrets(), now).problems());
-        return new FilePlan(
-                source,
-                effective,
-                draft.identities(),
-                keystore,
-                new Forecast(effective, seen, plan, now),
-                problems,
-                VolumeSizes.shrunk(effective, seen, plan.nodes()));
-    }
-
-    /** The cluster as it is in the file. */
-    ElasticCluster asked() {
-        return source.cluster();
+        List<NodePlan> nodes = forecast.plan().nodes();
+        Optional<Problem> shrunk = VolumeSizes.shrunk(forecast.cluster(), forecast.seen(), nodes);
+        return new FilePlan(source, forecast.cluster(), draft.identities(), keystore, forecast, problems, shrunk);
     }
 
     /** The number of nodes that run with this spec. */
@@ -95,11 +82,7 @@ record FilePlan(
         return effective.getSpec().hibernate() ? 0 : effective.getSpec().totalReplicas();
     }
 
-    Optional<NodePool> pool(String name) {
-        return effective.getSpec().pool(name);
-    }
-
     RestartCauses.Sources sources() {
-        return new RestartCauses.Sources(asked().getSpec(), source.repositories(), identities);
+        return new RestartCauses.Sources(source.cluster().getSpec(), source.repositories(), identities);
     }
 }

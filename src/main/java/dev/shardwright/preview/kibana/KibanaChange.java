@@ -43,25 +43,26 @@ public record KibanaChange(KibanaState before, KibanaState after) {
      * @param before empty if it is new, or if it is not known what runs
      */
     public static void describe(Optional<KibanaState> before, KibanaState after, ResourceReportBuilder report) {
+        boolean isNew = report.change() == Change.NEW;
         Optional<ElasticVersion> running = before.flatMap(KibanaChange::version);
         List<PreviewFinding> problems = after.check(running).problems(after.secureSettings()).stream()
                 .map(PreviewFinding::of)
                 .toList();
-        report.problems(problems).nodes(before.map(old -> spec(old).replicas()).orElse(0));
-        if (!problems.isEmpty() || (before.isEmpty() && report.change() != Change.NEW)) {
+        report.addProblems(problems).nodes(before.map(old -> spec(old).replicas()).orElse(0));
+        if (!problems.isEmpty() || (before.isEmpty() && !isNew)) {
             return;
         }
         List<PoolChange> pools = before.isPresent()
                 ? new KibanaChange(before.get(), after).pools()
                 : pods(after.kibana(), Action.ADD, spec(after).replicas(), List.of());
         if (spec(after).paused()) {
-            report.blocked(pools.stream().map(PoolChange::whilePaused).toList());
+            report.addBlocked(pools.stream().map(PoolChange::whilePaused).toList());
             return;
         }
         report.pools(pools);
         if (before.isPresent() && spec(before.get()).paused()) {
             report.change(Change.UNKNOWN)
-                    .unchecked(List.of("earlier changes that spec.paused has held. They can restart pods now"));
+                    .addUnchecked("earlier changes that spec.paused has held. They can restart pods now");
         }
     }
 

@@ -19,6 +19,7 @@ import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.live.ApiServer.Resources;
@@ -38,19 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Asks whether Kubernetes accepts the pods and the volume claims that a plan needs. */
-final class AdmissionCheck {
-    private final Forecast forecast;
-    private final ApiServer api;
-    private final Findings findings;
-    private final String namespace;
-
-    AdmissionCheck(Forecast forecast, ApiServer api, Findings findings) {
-        this.forecast = forecast;
-        this.api = api;
-        this.findings = findings;
-        this.namespace = forecast.cluster().getMetadata().getNamespace();
-    }
-
+record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings) {
     /** The pod of each pool that starts nodes, with the defaults of admission if the API server has returned it. */
     Map<String, PodSpec> tryPods(String registry) {
         Map<String, PodSpec> pods = new HashMap<>();
@@ -87,9 +76,9 @@ final class AdmissionCheck {
                 places.find(wanted, running, pod -> forecast.seen()
                                 .frozenTemplate(forecast.cluster(), pool, Observation.revisionOf(pod))
                                 .map(template -> template.getSpec()))
-                        .ifPresent(lack -> findings.blocked.add(lack.message()));
+                        .ifPresent(lack -> findings.addBlocked(lack.message()));
             } catch (KubernetesClientException e) {
-                findings.unchecked.add("whether the changed pods have a host: " + Rejection.message(e));
+                findings.addUnchecked("whether the changed pods have a host: " + Rejection.message(e));
             }
         });
     }
@@ -128,13 +117,13 @@ final class AdmissionCheck {
             }
             try {
                 if (api.get(StorageClass.class, "", name).isEmpty()) {
-                    findings.warnings.add(new PreviewFinding(
+                    findings.addWarnings(new PreviewFinding(
                             "StorageClassMissing",
                             field(pool) + ".storage.storageClassName: there is no StorageClass " + name
                                     + ", so Kubernetes creates no volume for its nodes: correct the name"));
                 }
             } catch (DeniedException e) {
-                findings.unchecked.add("whether the StorageClass " + name + " exists: " + e.getMessage());
+                findings.addUnchecked("whether the StorageClass " + name + " exists: " + e.getMessage());
             }
         }
     }
@@ -149,20 +138,20 @@ final class AdmissionCheck {
         try {
             return Optional.of(dryRun.get());
         } catch (DeniedException e) {
-            findings.unchecked.add(
+            findings.addUnchecked(
                     "whether Kubernetes accepts " + what + ": " + e.getMessage() + ", which a dry run needs too");
         } catch (KubernetesClientException e) {
             String message = Rejection.message(e).replaceFirst("^\\S+ \"[^\"]*\" is (forbidden|invalid): ", "");
             if (!Rejection.is(e)) {
-                findings.unchecked.add("whether Kubernetes accepts " + what + ": " + message);
+                findings.addUnchecked("whether Kubernetes accepts " + what + ": " + message);
             } else if (QuotaUsage.isRefusal(message)) {
                 return Optional.empty();
             } else if (isCertain.test(Rejection.message(e))) {
-                findings.problem(ConditionReason.Rejected, field + ": Kubernetes refuses " + what + ": " + message);
+                findings.addProblems(PreviewFinding.of(ConditionReason.Rejected, field + ": Kubernetes refuses " + what + ": " + message));
             } else {
-                findings.warning(
+                findings.addWarnings(PreviewFinding.of(
                         ConditionReason.Rejected,
-                        field + ": a policy refuses " + what + " when you create them: " + message);
+                        field + ": a policy refuses " + what + " when you create them: " + message));
             }
         }
         return Optional.empty();

@@ -14,6 +14,8 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.kubeconfig.PortForwards;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.explain.PoolChanges;
 import java.util.ArrayList;
@@ -23,29 +25,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Says what the plan for a changed spec does to the nodes, why, and what blocks it. It has no side effects. */
-public final class ClusterChanges {
-
+public record ClusterChanges(Optional<Forecast> before, Forecast after, Outlook outlook, ResourceReportBuilder findings) {
     private static final int NAMED = 5;
 
-    private final Optional<Forecast> before;
-    private final Forecast after;
-    private final Outlook outlook;
-    private final Findings findings;
-
-    private ClusterChanges(Optional<Forecast> before, Forecast after, Findings findings) {
-        this.before = before;
-        this.after = after;
-        this.outlook = Outlook.of(after.cluster(), after.seen(), after.plan(), after.now());
-        this.findings = findings;
-    }
-
     /** @param before the plan for the current spec; empty if there is none, or if it is not known */
-    public static void describe(Optional<Forecast> before, Forecast after, Findings findings) {
+    public static void describe(Optional<Forecast> before, Forecast after, ResourceReportBuilder findings) {
         describe(before, after, (pool, field) -> List.of(field.text()), findings);
     }
 
-    static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, Findings findings) {
-        ClusterChanges changes = new ClusterChanges(before, after, findings);
+    static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, ResourceReportBuilder findings) {
+        Outlook outlook = Outlook.of(after.cluster(), after.seen(), after.plan(), after.now());
+        ClusterChanges changes = new ClusterChanges(before, after, outlook, findings);
         changes.pools(causes);
         changes.problems();
         changes.obstacles();
@@ -54,31 +44,31 @@ public final class ClusterChanges {
     }
 
     private void pools(PoolChanges.Causes causes) {
-        findings.pools.addAll(new PoolChanges(before, after, outlook.drains(), causes).list());
-        findings.nodes = (int) after.plan().nodes().stream()
+        findings.addPools(new PoolChanges(before, after, outlook.drains(), causes).list());
+        findings.nodes((int) after.plan().nodes().stream()
                 .filter(node -> node.view().pod().isPresent())
-                .count();
-        if (after.cluster().getSpec().hibernate() && findings.nodes == 0) {
-            findings.notes.add("spec.hibernate is true: no node runs, and changes take effect when the nodes start");
+                .count());
+        if (after.cluster().getSpec().hibernate() && findings.nodes() == 0) {
+            findings.addNotes("spec.hibernate is true: no node runs, and changes take effect when the nodes start");
         }
     }
 
     private void problems() {
         for (Problem problem : after.plan().problems()) {
             switch (problem.reason()) {
-                case UpgradeBlocked, DataWouldBeLost -> findings.blocked.add(problem.message());
+                case UpgradeBlocked, DataWouldBeLost -> findings.addBlocked(problem.message());
                 case CheckingUpgrade ->
-                    findings.unchecked.add("whether the cluster can run Elasticsearch "
+                    findings.addUnchecked("whether the cluster can run Elasticsearch "
                             + after.cluster().getSpec().version() + ": " + whyNoUpgradeFacts());
-                default -> findings.problem(problem.reason(), problem.message());
+                default -> findings.addProblems(PreviewFinding.of(problem.reason(), problem.message()));
             }
         }
         if (after.plan().bootstrap().isOnHold()) {
-            findings.blocked.add(after.plan().bootstrap().message());
+            findings.addBlocked(after.plan().bootstrap().message());
         }
         if (after.plan().paused()) {
-            findings.pools.forEach(change -> findings.blocked.add(change.whilePaused()));
-            findings.pools.clear();
+            findings.pools().forEach(change -> findings.addBlocked(change.whilePaused()));
+            findings.pools(List.of());
         }
     }
 
@@ -90,11 +80,11 @@ public final class ClusterChanges {
     }
 
     private void obstacles() {
-        findings.unchecked.addAll(outlook.unknown());
+        findings.addUnchecked(outlook.unknown());
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         for (Outlook.Obstacle obstacle : outlook.obstacles()) {
             if (obstacle.rule() == NodeRule.ClusterStateUnknown && !staysDown()) {
-                findings.unchecked.add("whether health, shards or disk space block the change: " + whyNoFacts());
+                findings.addUnchecked("whether health, shards or disk space block the change: " + whyNoFacts());
                 continue;
             }
             String message = obstacle.rule() == NodeRule.ClusterStateUnknown
@@ -103,7 +93,7 @@ public final class ClusterChanges {
             nodes.computeIfAbsent(" (" + obstacle.rule() + "): " + message, text -> new ArrayList<>())
                     .add(obstacle.node());
         }
-        nodes.forEach((text, names) -> findings.blocked.add(ShortList.of(names, NAMED) + text));
+        nodes.forEach((text, names) -> findings.addBlocked(ShortList.of(names, NAMED) + text));
     }
 
     /** Whether the cluster has no master, and the change starts no node that could bring it back. */
@@ -134,14 +124,14 @@ public final class ClusterChanges {
     private void trials() {
         Trials trials = after.plan().trials();
         trials.in(TrialStatus.State.Failed)
-                .forEach(trial -> findings.blocked.add(
+                .forEach(trial -> findings.addBlocked(
                         "the trial of pool " + trial.pool().name() + " has failed: " + trial.message()));
         List<String> tried = trials.in(TrialStatus.State.Running).stream()
                 .filter(Trials.Trial::hasPod)
                 .map(trial -> trial.pool().name())
                 .toList();
         if (!tried.isEmpty()) {
-            findings.notes.add("no node stops before the new pod template of " + ShortList.of(tried, NAMED)
+            findings.addNotes("no node stops before the new pod template of " + ShortList.of(tried, NAMED)
                     + " has passed its trial");
         }
     }
@@ -149,10 +139,10 @@ public final class ClusterChanges {
     private void volumes() {
         List<NodePlan> nodes = after.plan().nodes();
         VolumeSizes.shrunk(after.cluster(), after.seen(), nodes)
-                .ifPresent(problem -> findings.problem(problem.reason(), problem.message()));
+                .ifPresent(problem -> findings.addProblems(PreviewFinding.of(problem.reason(), problem.message())));
         List<VolumeSizes.Growth> growing = VolumeSizes.growing(after.cluster(), after.seen(), nodes);
         if (!growing.isEmpty()) {
-            findings.notes.add("volumes grow: "
+            findings.addNotes("volumes grow: "
                     + ShortList.of(
                             growing.stream().map(VolumeSizes.Growth::text).toList(), NAMED)
                     + ". A node restarts only if its storage driver cannot enlarge a mounted volume");

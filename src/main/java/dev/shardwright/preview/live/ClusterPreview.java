@@ -10,6 +10,8 @@ import dev.shardwright.cluster.resources.SecureSettingsChange;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.explain.RestartCauses;
 import dev.shardwright.preview.explain.UpdateNotes;
@@ -18,6 +20,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,14 +32,14 @@ final class ClusterPreview {
     private final Optional<ClusterSpec> before;
     private final ClusterSpec after;
     private final Installation installation;
-    private final Findings findings;
+    private final ResourceReportBuilder findings;
     private final Map<String, String> zones;
 
     /** Why the Secrets were not read. */
     private Optional<String> denied = Optional.empty();
 
     /** Can throw a DeniedException, like {@link #run}, if the user may not read the objects of the cluster. */
-    ClusterPreview(Optional<ClusterSpec> before, ClusterSpec after, Installation installation, Findings findings) {
+    ClusterPreview(Optional<ClusterSpec> before, ClusterSpec after, Installation installation, ResourceReportBuilder findings) {
         this.before = before;
         this.after = after;
         this.installation = installation;
@@ -73,8 +76,8 @@ final class ClusterPreview {
                 new RestartCauses(before.orElse(after).sources(found), after.sources(found)),
                 findings);
         describeSecrets(secrets, current, changed);
-        if (findings.problems.isEmpty()) {
-            findings.notes.addAll(UpdateNotes.of(changed, after.repositories()));
+        if (findings.problems().isEmpty()) {
+            findings.addNotes(UpdateNotes.of(changed, after.repositories()));
         }
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);
@@ -121,37 +124,39 @@ final class ClusterPreview {
     private void describeSecrets(ClusterSecrets secrets, Optional<Forecast> current, Forecast changed) {
         secrets.access().stream()
                 .flatMap(credentials -> credentials.warnings().stream())
-                .forEach(warning -> findings.warning(warning.reason(), warning.message()));
+                .forEach(warning -> findings.addWarnings(PreviewFinding.of(warning.reason(), warning.message())));
         List<String> unknown = after.secrets().stream()
                 .filter(name ->
                         denied.isPresent() || after.files().hiddenSourceOf(name).isPresent())
                 .toList();
         for (String name : unknown) {
+            List<PreviewFinding> certain = new ArrayList<>(findings.problems());
             changed.plan().problems().stream()
                     .filter(problem -> problem.secret().equals(name))
-                    .forEach(problem -> findings.problems.remove(
-                            new PreviewFinding(problem.reason().name(), problem.message())));
-            findings.unchecked.add("the Secret " + name + ": "
+                    .map(problem -> PreviewFinding.of(problem.reason(), problem.message()))
+                    .forEach(problem -> certain.removeIf(problem::equals));
+            findings.problems(certain);
+            findings.addUnchecked("the Secret " + name + ": "
                     + denied.orElseGet(() -> after.files().hiddenSourceOf(name).orElseThrow() + " hides its content"));
-            if (after.keystoreSecrets().contains(name) && after.files().mayChangeSecret(name) && findings.nodes > 0) {
-                findings.mayRestart = true;
-                findings.unchecked.add("whether the nodes restart: they do if the Secret " + name + " changes");
+            if (after.keystoreSecrets().contains(name) && after.files().mayChangeSecret(name) && findings.nodes() > 0) {
+                findings.change(Change.UNKNOWN);
+                findings.addUnchecked("whether the nodes restart: they do if the Secret " + name + " changes");
             }
         }
         boolean restarts = current.filter(plan ->
                         !plan.seen().secureSettings().equals(changed.seen().secureSettings()))
                 .isPresent();
         if (restarts && !installation.isKnown()) {
-            findings.unchecked.add("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD): its"
+            findings.addUnchecked("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD): its"
                     + " Deployment cannot be read. The preview assumes that the nodes restart");
         } else if (restarts && denied.isPresent()) {
-            findings.unchecked.add("whether the keystore changes, and whether the nodes can reload it: " + denied.get()
+            findings.addUnchecked("whether the keystore changes, and whether the nodes can reload it: " + denied.get()
                     + ". The preview assumes that they restart");
         }
         Optional<SecureSettingsChange> reload = changed.seen().secureSettingsChange();
         if (reload.isPresent()
                 && !reload.equals(current.flatMap(plan -> plan.seen().secureSettingsChange()))) {
-            findings.notes.add(
+            findings.addNotes(
                     "running nodes reload the changed secure settings; only one that fails to do so restarts");
         }
     }
@@ -162,9 +167,9 @@ final class ClusterPreview {
             return;
         }
         if (installation.isKnown()) {
-            findings.problem(ConditionReason.NotAllowed, KubernetesNodes.notAllowed(key, installation.zoneKeys()));
+            findings.addProblems(PreviewFinding.of(ConditionReason.NotAllowed, KubernetesNodes.notAllowed(key, installation.zoneKeys())));
         } else {
-            findings.unchecked.add(
+            findings.addUnchecked(
                     "whether the operator allows the zone key " + key + " (ZONE_KEYS): its Deployment cannot be read");
         }
     }
@@ -178,7 +183,7 @@ final class ClusterPreview {
                         live.getMetadata().getGeneration())
                 && live.getStatus().plan().stream().noneMatch(node -> node.intent() == Intent.Restart);
         if (isDone && current.with(Intent.Restart).findAny().isPresent()) {
-            findings.unchecked.add("whether the pending restarts are real: the status has none. Use the command of"
+            findings.addUnchecked("whether the pending restarts are real: the status has none. Use the command of"
                     + " the operator's version");
         }
     }

@@ -9,7 +9,9 @@ import dev.shardwright.kubernetes.errors.Rejection;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import dev.shardwright.preview.live.ApiServer.Resources;
 import dev.shardwright.preview.schema.Kinds;
@@ -24,11 +26,21 @@ import java.util.Optional;
  *
  * @param before empty if it does not exist, or cannot be read
  * @param after from the API server if possible; empty if it refuses the manifest
+ * @param findings its report, to which each check adds
  */
 record DryRun(
-        ResourceId id, Change change, Optional<ObjectNode> before, Optional<ObjectNode> after, Findings findings) {
+        ResourceId id,
+        Change change,
+        Optional<ObjectNode> before,
+        Optional<ObjectNode> after,
+        ResourceReportBuilder findings,
+        boolean lacksNamespace) {
     private static final String NOT_ASKED = "whether the API server accepts it: ";
     private static final int NAMED = 5;
+
+    DryRun {
+        findings.change(change);
+    }
 
     boolean is(Class<? extends HasMetadata> kind) {
         return id.kind().equals(HasMetadata.getKind(kind));
@@ -36,7 +48,7 @@ record DryRun(
 
     /** The result for a resource that is not in the files. */
     static DryRun unchanged(ResourceId id, ObjectNode live) {
-        return new DryRun(id, Change.UNCHANGED, Optional.of(live), Optional.of(live), new Findings());
+        return new DryRun(id, Change.UNCHANGED, Optional.of(live), Optional.of(live), ResourceReport.of(id), false);
     }
 
     /** @param newNamespace whether the files contain its namespace */
@@ -44,15 +56,15 @@ record DryRun(
         ResourceId id = manifest.id();
         ObjectNode file = manifest.inNamespace();
         file.remove("status");
-        Findings findings = new Findings();
+        ResourceReportBuilder findings = ResourceReport.of(id);
         Optional<ObjectNode> live;
         try {
             live = api.get(kind, id.name());
         } catch (DeniedException e) {
-            findings.unchecked.add(NOT_ASKED + e.getMessage());
-            findings.unchecked.add("which fields of the existing resource stay or change: " + e.getMessage()
+            findings.addUnchecked(NOT_ASKED + e.getMessage());
+            findings.addUnchecked("which fields of the existing resource stay or change: " + e.getMessage()
                     + ". The preview uses only the file");
-            return new DryRun(id, Change.UNKNOWN, Optional.empty(), Optional.of(file), findings);
+            return new DryRun(id, Change.UNKNOWN, Optional.empty(), Optional.of(file), findings, false);
         }
         Optional<ObjectNode> after = Optional.of(
                 live.map(old -> ApplyMethod.of(old).result(old, file)).orElse(file));
@@ -62,22 +74,24 @@ record DryRun(
                             ? api.tryCreate(kind, withoutServerFields(file))
                             : update(live.get(), file, kind, api));
         } catch (DeniedException e) {
-            findings.unchecked.add(NOT_ASKED + e.getMessage() + ", which a dry run needs too");
+            findings.addUnchecked(NOT_ASKED + e.getMessage() + ", which a dry run needs too");
         } catch (KubernetesClientException e) {
             if (ApiErrors.isNotFound(e) && live.isEmpty()) {
                 notFound(id, Rejection.message(e), newNamespace, findings);
+                return new DryRun(id, Change.NEW, live, after, findings, true);
             } else if (Rejection.is(e) || Rejection.isNamespaceTerminating(e)) {
-                findings.problem(ConditionReason.Rejected, refusal(Rejection.message(e)));
-                return new DryRun(id, live.isEmpty() ? Change.NEW : Change.CHANGED, live, Optional.empty(), findings);
+                findings.addProblems(PreviewFinding.of(ConditionReason.Rejected, refusal(Rejection.message(e))));
+                Change change = live.isEmpty() ? Change.NEW : Change.CHANGED;
+                return new DryRun(id, change, live, Optional.empty(), findings, false);
             } else {
-                findings.unchecked.add(NOT_ASKED + Rejection.message(e));
+                findings.addUnchecked(NOT_ASKED + Rejection.message(e));
             }
         }
         if (live.isEmpty()) {
-            return new DryRun(id, Change.NEW, live, after, findings);
+            return new DryRun(id, Change.NEW, live, after, findings, false);
         }
         describe(live.get(), file, after.get(), findings);
-        return new DryRun(id, Change.between(id, live.get(), after.get()), live, after, findings);
+        return new DryRun(id, Change.between(id, live.get(), after.get()), live, after, findings, false);
     }
 
     private static ObjectNode update(ObjectNode live, ObjectNode file, Resources kind, ApiServer api) {
@@ -96,16 +110,15 @@ record DryRun(
         return copy;
     }
 
-    private static void notFound(ResourceId id, String message, boolean newNamespace, Findings findings) {
+    private static void notFound(ResourceId id, String message, boolean newNamespace, ResourceReportBuilder findings) {
         if (!message.startsWith("namespaces ")) {
-            findings.problems.add(new PreviewFinding(
+            findings.addProblems(new PreviewFinding(
                     "CrdMissing",
                     "Kubernetes does not know the kind " + id.kind() + ": install the operator and its CRDs first"));
         } else if (newNamespace) {
-            findings.lacksNamespace = true;
-            findings.unchecked.add(NOT_ASKED + "the namespace " + id.namespace() + " does not exist yet");
+            findings.addUnchecked(NOT_ASKED + "the namespace " + id.namespace() + " does not exist yet");
         } else {
-            findings.problems.add(new PreviewFinding(
+            findings.addProblems(new PreviewFinding(
                     "NamespaceMissing",
                     "metadata.namespace: there is no namespace " + id.namespace() + ": create it, or choose another"));
         }
@@ -120,15 +133,15 @@ record DryRun(
                 : cause;
     }
 
-    private static void describe(ObjectNode live, ObjectNode file, ObjectNode after, Findings findings) {
+    private static void describe(ObjectNode live, ObjectNode file, ObjectNode after, ResourceReportBuilder findings) {
         if (live.path("metadata").has("deletionTimestamp")) {
-            findings.blocked.add("it is being deleted: apply it again when it is gone");
+            findings.addBlocked("it is being deleted: apply it again when it is gone");
         }
         List<String> kept = new ArrayList<>();
         JsonNode schema = Kinds.schema(Kinds.type(live.path("kind").asText()).orElseThrow());
         addKept("spec", schema.at("/properties/spec"), file.path("spec"), after.path("spec"), kept);
         if (!kept.isEmpty()) {
-            findings.notes.add(ShortList.of(kept, NAMED) + ": not in the file, and kept, because an apply removes only"
+            findings.addNotes(ShortList.of(kept, NAMED) + ": not in the file, and kept, because an apply removes only"
                     + " the fields that it has set");
         }
     }

@@ -17,6 +17,7 @@ import dev.shardwright.cluster.actions.ClaimCheck;
 import dev.shardwright.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import dev.shardwright.preview.Manifest;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
@@ -88,15 +89,12 @@ final class NamespacePreview {
         String unknown = "whether it restarts pods of resources that are not in the files: " + denied;
         for (DryRun run : namespace.runs()) {
             if (run.is(SnapshotRepository.class) && run.change() != Change.UNCHANGED) {
-                run.findings().mayRestart = true;
-                run.findings().unchecked.add(unknown);
+                run.findings().change(Change.UNKNOWN).addUnchecked(unknown);
             }
         }
         return namespace.files().manifests().stream()
                 .filter(manifest -> !manifest.id().kind().equals("ConfigMap"))
-                .map(manifest -> ResourceReport.of(manifest.id(), Change.UNKNOWN)
-                        .unchecked(List.of(unknown))
-                        .build())
+                .map(manifest -> ResourceReport.of(manifest.id()).build().unknown(unknown))
                 .toList();
     }
 
@@ -106,7 +104,7 @@ final class NamespacePreview {
         } else if (run.after().isPresent() && run.is(Kibana.class)) {
             kibana(run);
         }
-        ResourceReport report = run.findings().report(run.id(), run.change());
+        ResourceReport report = run.findings().build();
         if (run.after().isEmpty() || run.change() == Change.UNCHANGED || !report.problems().isEmpty()) {
             return report;
         }
@@ -139,33 +137,33 @@ final class NamespacePreview {
     }
 
     private void cluster(DryRun run) {
-        Findings findings = run.findings();
+        ResourceReportBuilder findings = run.findings();
         Forecast forecast;
         try {
             ClusterSpec after = clusterAfter(run);
             List<String> unreadable = Unreadable.in(after.asked());
             if (!unreadable.isEmpty()) {
-                findings.mayRestart = true;
-                findings.unchecked.add("what happens to the nodes: this command cannot read "
+                findings.change(Change.UNKNOWN);
+                findings.addUnchecked("what happens to the nodes: this command cannot read "
                         + String.join(", ", unreadable) + ". Use the command of the operator's version");
                 return;
             }
             forecast = new ClusterPreview(clusterBefore(run), after, installation, findings).run(client);
         } catch (DeniedException e) {
-            findings.mayRestart = true;
-            findings.unchecked.add("the nodes as they run, and what blocks their change: " + e.getMessage());
+            findings.change(Change.UNKNOWN);
+            findings.addUnchecked("the nodes as they run, and what blocks their change: " + e.getMessage());
             compareSpecs(run);
             return;
         }
-        if (findings.problems.isEmpty()
-                && !findings.lacksNamespace
+        if (findings.problems().isEmpty()
+                && !run.lacksNamespace()
                 && !forecast.cluster().getSpec().hibernate()) {
             checkAdmission(forecast, findings);
         }
     }
 
-    private void checkAdmission(Forecast forecast, Findings findings) {
-        AdmissionCheck admission = new AdmissionCheck(forecast, api, findings);
+    private void checkAdmission(Forecast forecast, ResourceReportBuilder findings) {
+        AdmissionCheck admission = new AdmissionCheck(forecast, namespace.name(), api, findings);
         Map<String, PodSpec> pods = admission.tryPods(installation.registry());
         admission.checkPlaces(pods, new ClientKubernetesApi(client));
         admission.tryLargerVolumes();
@@ -176,9 +174,9 @@ final class NamespacePreview {
                     .values()
                     .forEach(failure -> failure.reason()
                             .filter(reason -> reason == ConditionReason.NameTaken)
-                            .ifPresent(reason -> findings.problem(reason, failure.message())));
+                            .ifPresent(reason -> findings.addProblems(PreviewFinding.of(reason, failure.message()))));
         } catch (DeniedException e) {
-            findings.unchecked.add("whether other volume claims have the names of new nodes: " + e.getMessage());
+            findings.addUnchecked("whether other volume claims have the names of new nodes: " + e.getMessage());
         }
         try {
             if (quotas == null) {
@@ -186,24 +184,21 @@ final class NamespacePreview {
             }
             quotas.check(forecast, pods, findings);
         } catch (DeniedException e) {
-            findings.unchecked.add("the quotas of the namespace: " + e.getMessage());
+            findings.addUnchecked("the quotas of the namespace: " + e.getMessage());
         }
     }
 
     /** Compares the specs before and after a dry run, as a preview without a cluster does. */
     private void compareSpecs(DryRun run) {
         List<Manifest> old = run.before().stream().map(this::asFile).toList();
-        OldFiles.of(old, namespace.name(), Instant.now())
+        ResourceReport report = OldFiles.of(old, namespace.name(), Instant.now())
                 .compare(List.of(asFile(run.after().orElseThrow())))
-                .stream()
-                .filter(report -> report.id().equals(run.id()))
-                .forEach(report -> run.findings()
-                        .add(
-                                run.change() == Change.UNKNOWN
-                                        ? ResourceReport.of(run.id(), run.change())
-                                                .problems(report.problems())
-                                                .build()
-                                        : report));
+                .getFirst();
+        ResourceReportBuilder findings = run.findings().addProblems(report.problems());
+        if (run.change() != Change.UNKNOWN) {
+            findings.nodes(report.nodes()).pools(report.pools()).addBlocked(report.blocked());
+            findings.addWarnings(report.warnings()).addNotes(report.notes()).addUnchecked(report.unchecked());
+        }
     }
 
     private Manifest asFile(ObjectNode resource) {
@@ -231,8 +226,7 @@ final class NamespacePreview {
     private List<SnapshotRepository> repositories(
             DryRun cluster, Function<DryRun, Optional<SnapshotRepository>> state) {
         Consumer<String> denied = why -> cluster.findings()
-                .unchecked
-                .add("the keys and identities that" + " SnapshotRepositories give to the nodes: " + why
+                .addUnchecked("the keys and identities that SnapshotRepositories give to the nodes: " + why
                         + ". The preview can name restarts that do not happen");
         return ClusterResources.ranked(namespace.known(SnapshotRepository.class, denied).stream()
                 .flatMap(run -> state.apply(run).stream())
@@ -276,13 +270,11 @@ final class NamespacePreview {
                         .map(json -> api.typed(json, ElasticCluster.class))
                         .or(() -> before.flatMap(KibanaState::cluster)),
                 name -> kibanaSecret(name, namespace.files(), run.findings()));
-        ResourceReportBuilder report = ResourceReport.of(run.id(), run.change());
-        KibanaChange.describe(before, after, report);
-        run.findings().add(report.build());
+        KibanaChange.describe(before, after, run.findings());
     }
 
     /** A Secret that a Kibana uses; empty if it is not known. */
-    private Optional<Secret> kibanaSecret(String name, FileObjects objects, Findings findings) {
+    private Optional<Secret> kibanaSecret(String name, FileObjects objects, ResourceReportBuilder findings) {
         String why;
         try {
             Optional<ResourceId> source = objects.hiddenSourceOf(name);
@@ -293,8 +285,10 @@ final class NamespacePreview {
         } catch (DeniedException e) {
             why = e.getMessage();
         }
-        findings.unchecked.add("the Secret " + name + ": " + why);
-        findings.mayRestart |= objects.mayChangeSecret(name);
+        findings.addUnchecked("the Secret " + name + ": " + why);
+        if (objects.mayChangeSecret(name)) {
+            findings.change(Change.UNKNOWN);
+        }
         return Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.QuotaUsage;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.explain.Forecast;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -31,7 +32,7 @@ final class Quotas {
     }
 
     /** @param pods the new pod of each pool that starts nodes */
-    void check(Forecast forecast, Map<String, PodSpec> pods, Findings findings) {
+    void check(Forecast forecast, Map<String, PodSpec> pods, ResourceReportBuilder findings) {
         for (ResourceQuota quota : quotas) {
             for (String resource : new TreeSet<>(quota.getSpec().getHard().keySet())) {
                 BigDecimal needed = ofPods(resource, forecast, pods).add(ofVolumes(resource, forecast));
@@ -42,10 +43,10 @@ final class Quotas {
         }
     }
 
-    private void claim(ResourceQuota quota, String resource, BigDecimal needed, Findings findings) {
+    private void claim(ResourceQuota quota, String resource, BigDecimal needed, ResourceReportBuilder findings) {
         String name = quota.getMetadata().getName();
         if (!quota.getSpec().getScopes().isEmpty() || quota.getSpec().getScopeSelector() != null) {
-            findings.unchecked.add("the ResourceQuota " + name + ": it has scopes");
+            findings.addUnchecked("the ResourceQuota " + name + ": it has scopes");
             return;
         }
         Quantity hard = quota.getSpec().getHard().get(resource);
@@ -56,7 +57,7 @@ final class Quotas {
                 .subtract(claimed.getOrDefault(List.of(name, resource), BigDecimal.ZERO));
         claimed.merge(List.of(name, resource), needed, BigDecimal::add);
         if (needed.compareTo(free) > 0) {
-            findings.problems.add(new PreviewFinding(
+            findings.addProblems(new PreviewFinding(
                     "QuotaExceeded",
                     "spec.nodePools: the change needs " + text(needed) + " more of " + resource
                             + ", but the ResourceQuota " + name + " has " + text(free.max(BigDecimal.ZERO)) + " of "

@@ -7,20 +7,13 @@ import dev.shardwright.kubernetes.references.Reference;
 import dev.shardwright.kubernetes.references.Reference.Use;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.PreviewFinding;
+import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that the Secrets and the ElasticClusters exist that a resource names. The planner does this for a cluster. */
-final class References {
-    private final LiveNamespace namespace;
-    private final Findings findings;
-
-    private References(LiveNamespace namespace, Findings findings) {
-        this.namespace = namespace;
-        this.findings = findings;
-    }
-
+record References(LiveNamespace namespace, ResourceReportBuilder findings) {
     static void check(DryRun run, LiveNamespace namespace) {
         References check = new References(namespace, run.findings());
         run.after().ifPresent(resource -> Manifest.of(resource, namespace.name()).references().forEach(check::visit));
@@ -39,12 +32,12 @@ final class References {
         try {
             if (!namespace.files().mayChangeSecret(name)
                     && namespace.files().secret(name).isEmpty()) {
-                findings.problem(
+                findings.addProblems(PreviewFinding.of(
                         ConditionReason.SecretMissing,
-                        field + ": there is no Secret " + name + " in this namespace: create it, or correct the name");
+                        field + ": there is no Secret " + name + " in this namespace: create it, or correct the name"));
             }
         } catch (DeniedException e) {
-            findings.unchecked.add("the Secret " + name + ": " + e.getMessage());
+            findings.addUnchecked("the Secret " + name + ": " + e.getMessage());
         }
     }
 
@@ -58,11 +51,11 @@ final class References {
             return;
         }
         if (denied.isEmpty()) {
-            findings.warnings.add(new PreviewFinding(
+            findings.addWarnings(new PreviewFinding(
                     ConnectionReason.ClusterMissing.name(),
                     field + ": there is no ElasticCluster " + name + " in this namespace or in the files"));
         } else {
-            findings.unchecked.add("whether the ElasticCluster " + name + " exists: " + denied.getFirst());
+            findings.addUnchecked("whether the ElasticCluster " + name + " exists: " + denied.getFirst());
         }
     }
 }

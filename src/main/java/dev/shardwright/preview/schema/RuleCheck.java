@@ -10,21 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Evaluates the CEL rules of a CRD: either those about a value, or those about a change. */
-public final class RuleCheck {
-    private final boolean ofChange;
-    private final List<Violation> found = new ArrayList<>();
-
-    private RuleCheck(boolean ofChange) {
-        this.ofChange = ofChange;
-    }
-
+public record RuleCheck(boolean ofChange, List<Violation> found) {
     /**
      * Both resources must have the types of the schema, and its defaults.
      *
      * @param before a missing node for the rules about values
      */
     static List<Violation> of(JsonNode resource, JsonNode before, JsonNode schema) {
-        RuleCheck check = new RuleCheck(!before.isMissingNode());
+        RuleCheck check = new RuleCheck(!before.isMissingNode(), new ArrayList<>());
         check.walk(resource, before, schema, "");
         return check.found;
     }
