@@ -3,7 +3,7 @@
 #
 #   of          the kinds; default: all
 #   field       a pattern with * ( | ) ?. NAME is an object of a ClusterContent. Default: the whole spec
-#   is          the directions, of which one must hold: see VerdictRule.is. Default: any change
+#   is          the directions, of which one must hold; a+b is both. See VerdictRule.is. Default: any change
 #   if, unless  CEL with the specs self and oldSelf, and edit: see VerdictRule.holds. Reading an unset field gives false
 #
 # After a change, run HarmlessEditsTest with -Dedits.write=true, and review the difference of its list.
@@ -24,6 +24,11 @@ defaults:
   nodePools.service.type: ClusterIP
   credential: Password
   existing: Refuse
+
+# What the official image has before any ClusterContent. Its components count as unknown.
+builtIn:
+  indexTemplates:
+    _official: {index_patterns: [logs-*-*, metrics-*-*, synthetics-*-*], priority: 100, composed_of: [_official]}
 
 rules:
   - harmless: changes nothing in the cluster
@@ -72,9 +77,9 @@ rules:
   - loses: snapshots
     because: snapshots are deleted that would have stayed longer
     edits:
-      - {field: retention.(maxAge|maxCount), is: [added, lowered]}
+      - {field: retention.(maxAge|maxCount), is: [added+shorterHistory, lowered+shorterHistory]}
       - {field: retention.minCount, is: [lowered], if: has(self.retention.maxAge)}
-      - {field: schedule, is: [shorterHistory], unless: has(self.retention.maxAge)}
+      - {field: schedule, is: [shorterHistory]}
       - {field: template.spec.deletionPolicy, if: edit.old == 'Retain' && has(self.retention)}
   - loses: snapshots
     because: scheduled backups to the repository end
@@ -96,8 +101,12 @@ rules:
   - loses: indices
     because: indices are deleted that would have stayed longer
     edits:
-      - {of: IndexLifecycle, if: has(self.rules.deleteAfter) && (oldSelf == null || oldSelf.dryRun || oldSelf.paused)}
-      - {of: IndexLifecycle, field: indices, is: [extended], if: has(self.rules.deleteAfter)}
+      - of: IndexLifecycle
+        if: has(self.rules.deleteAfter) && (oldSelf == null || oldSelf.dryRun || oldSelf.paused)
+        unless: &inherits >-
+          edit.oldLifecycles.exists(other, other != oldSelf && has(other.rules.deleteAfter)
+          && other.indices.exists(old, self.indices.exists(name, name.startsWith(old.replace('*', '')))))
+      - {of: IndexLifecycle, field: indices, is: [extended], if: has(self.rules.deleteAfter), unless: *inherits}
       - {field: "rules.deleteAfter|lifecyclePolicies.NAME.(policy.)?phases.delete", is: [added, lowered]}
       - {field: "lifecyclePolicies.NAME.(policy.)?phases.delete.min_age", is: [lowered, removed]}
       - {field: &retention (index|component)Templates.NAME.template.lifecycle.data_retention, is: [lowered]}
@@ -128,6 +137,11 @@ rules:
       - {field: "*.service.type", unless: &exposes "edit.value == 'LoadBalancer' || edit.old in [null, 'ClusterIP']"}
       - field: &allowed roles|auth.grants.roles|roles.NAME.(cluster|indices|applications)|roleMappings.NAME.roles|http.tls.(clientCAs|subjectAltNames)|transport.trustedCAs|*.loadBalancerSourceRanges
         is: [reduced]
+        # The rest may imply the entry, or the list is not in use.
+        unless: >-
+          edit.text.matches('"(all|superuser)"')
+          || edit.old.all(old, old in edit.value || edit.value.exists(kept, int(kept.split('/')[1]) < int(old.split('/')[1])))
+          || (edit.path.endsWith('clientCAs') && !has(oldSelf.http.tls.clientAuthentication))
       - {field: (roles|roleMappings).NAME, is: [removed], if: &deletes "(self == null ? oldSelf : self).deletionPolicy == 'Delete'"}
   - loses: access
     because: more indices are closed or blocked for writes
@@ -152,15 +166,25 @@ rules:
       - {field: restoreFrom.(before|snapshot|since|schedule), unless: edit.value == null}
       - {field: schedule, is: [longerGaps]}
       - {of: SnapshotSchedule, is: [added], if: "self.template.spec.indices.exists(name, name.startsWith('-'))"}
+      # A schedule with exclusions is a backup of the cluster only while no other one saves the excluded indices.
+      - of: SnapshotSchedule
+        field: (template.spec.indices|suspend)?
+        is: [added, extended, lowered]
+        if: >-
+          !('*' in self.template.spec.indices)
+          && edit.schedules.exists(other, other != self && other.template.spec.indices.exists(name, name.startsWith('-')))
+  - notJudged: a Service or a NetworkPolicy may select pods by it
+    edits: [{field: metadata.labels.*, if: edit.path.startsWith('spec') && edit.old != null}]
   - notJudged: the restored data may be incomplete, be deleted again, or be found twice
     edits:
       - {of: Restore, if: self.partial || self.mountedIndices == 'Skip' || self.verification == 'None'}
       - {of: Restore, if: self.lifecyclePolicies == 'Keep' || (has(self.rename) && self.includeAliases)}
   - notJudged: it can overwrite an object that exists
     edits: [{field: "*.NAME", is: [added], if: self.existing == 'Adopt'}]
-  - notJudged: the alias is on another index
+  - notJudged: the alias may be on another index
     edits:
       - {field: indices.NAME, is: [added], if: *hasAlias}
+      - {field: indices.NAME, is: [added], if: "edit.value.aliases.exists(a, edit.value.aliases[a].is_write_index)"}
       - {field: indices.NAME.aliases.NAME, is: [added], if: "oldSelf.indices.exists(i, edit.key in oldSelf.indices[i].aliases)"}
   - notJudged: it can decide when indices are deleted
     edits:
@@ -199,7 +223,7 @@ rules:
       - {field: (lifecyclePolicies|ingestPipelines|componentTemplates|indices).NAME, is: [added], unless: edit.key.contains('@')}
       - {field: indexTemplates.NAME, is: [takesNothing], if: edit.old == null, unless: edit.text.contains('blocks')}
       - {field: indices.NAME.aliases.NAME, is: [added], unless: edit.value.is_write_index}
-      - {field: "*.NAME.(template.)?mappings.(properties|runtime).*", is: [added], if: edit.value.type.startsWith('')}
+      - {field: "*.NAME.(template.)?mappings.properties.*", is: [added], if: edit.value.type.startsWith('')}
       - {field: "*.NAME.(template.)?settings.(index.)?number_of_replicas", is: [raised]}
       - {field: nodePools.storage.size}
       - {field: nodePools.autoscaling.(minReplicas|maxReplicas|maxStorage), is: [raised]}
@@ -222,12 +246,12 @@ rules:
       - {field: retention.minCount|template.spec.(indices|includeGlobalState)|nodePools.autoscaling.scaleDownCooldown, is: [raised, extended]}
       - {field: template.spec.featureStates, is: [extended], unless: "'none' in edit.value"}
       - {field: "retention|lifecyclePolicies.NAME.(policy.)?phases.delete|restoreFrom.(before|snapshot)", is: [removed]}
-      - {field: "lifecyclePolicies.NAME.(policy.)?phases.*.min_age", is: [raised]}
-      - {field: *retention, is: [raised]}
+      - {field: "lifecyclePolicies.NAME.(policy.)?phases.delete.min_age", is: [raised]}
       - {field: "(template.spec.)?deletionPolicy|volumeRetention", if: "edit.value == 'Retain' || (edit.value == null && edit.old == 'Delete')"}
       - {of: IndexLifecycle, field: indices, is: [reduced]}
       - {field: restoreFrom.(repositoryRef|ifNone|includeSecurity), unless: has(oldSelf.restoreFrom)}
       - {field: suspend, is: [lowered]}
+  - {harmless: keeps more in new data streams, edits: [{field: *retention, is: [raised]}]}
   - harmless: deletes nothing
     edits:
       - {of: IndexLifecycle|Snapshot|Restore, is: [removed], unless: oldSelf.conflict == 'Overwrite'}

@@ -31,6 +31,9 @@ class VerdictsTest {
             http: {tls: {subjectAltNames: [a.example]}} |                                 | access
             http: {tls: {clientAuthentication: Required, clientCAs: [{secretName: a}, {secretName: b}]}} | http: {tls: {clientAuthentication: Required, clientCAs: [{secretName: a}]}} | access
             http: {service: {type: LoadBalancer}} | http: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]}} | not judged
+            metadata: {labels: {app: a}}          | metadata: {labels: {app: b}}          | not judged
+            http: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, 10.1.0.0/16]}} | http: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]}} | not judged
+            http: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, 10.1.0.0/16]}} | http: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.1.0.0/16]}} | access
             transport: {trustedCAs: [{secretName: a}]} |                                  | access
             restoreFrom: {repositoryRef: {name: b}} | restoreFrom: {repositoryRef: {name: bb}} | not judged
             restoreFrom: {repositoryRef: {name: b}} | restoreFrom: {repositoryRef: {name: b}, before: "2026-01-01T00:00:00Z"} | not judged
@@ -73,6 +76,7 @@ class VerdictsTest {
             schedule: "*/5 * * * *" | schedule: "*/5 * * * 1-5"          | not judged
             schedule: 0 */12 * * *  | schedule: 0 1-4 * * *              | not judged
             schedule: 0 2 * * *     | schedule: 0 * * * *                | harmless
+            schedule: 0 2 * * *, retention: {maxCount: 7} | schedule: 0 2 * * *, retention: {maxAge: 30d} | not judged
             schedule: 0 2 * * *, retention: {maxCount: 7} | schedule: 0 */12 * * *, retention: {maxCount: 14} | harmless
             """)
     void ofASchedule(String before, String after, String verdict) {
@@ -103,6 +107,27 @@ class VerdictsTest {
     void anotherRoleNeedsAGrantThatTheFilesShow() {
         String spec = "clusterRef: {name: search, namespace: other}, roles: ";
         check("[a]", "[a, b]", "not judged", roles -> resource("ElasticUser", "u", spec + roles));
+    }
+
+    @Test
+    void aScheduleForExcludedIndicesChangesWhatARecoveryTakes() {
+        String files = BACKED_UP + schedule("s", NIGHTLY, "indices: ['*', -logs-*]");
+        check("", schedule("logs", NIGHTLY, "indices: [logs-*]"), "not judged", files::concat);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30d, harmless", "1d, not judged"})
+    void aLongerPolicyKeepsMoreOnlyWithTheSameRollover(String rollover, String verdict) {
+        String phases = "{phases: {hot: {actions: {rollover: {max_age: %s}}}, delete: {min_age: %s}}}";
+        String spec = "lifecyclePolicies: {p: " + phases.formatted("30d", "7d") + ", q: " + phases.formatted(rollover, "8d")
+                + "}, indexTemplates: {t: {index_patterns: [a-*], template: {settings: {lifecycle.name: ";
+        check("p", "q", verdict, name -> CLUSTER + content("c", spec + name + "}}}}"));
+    }
+
+    @Test
+    void aRenamedLifecycleIsNoLoss() {
+        String spec = OF_CLUSTER + "allowDeletionWithoutSnapshot: true, rules: {deleteAfter: 9d}, indices: [a-*]";
+        check("one", "other", "not judged", name -> CLUSTER + resource("IndexLifecycle", name, spec));
     }
 
     @Test
@@ -148,6 +173,11 @@ class VerdictsTest {
             | componentTemplates: {c: {template: {}}}, indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}} | harmless
             | indexTemplates: {t: {index_patterns: [a-*], composed_of: [elsewhere]}}                          | not judged
             indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}} | indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}}, componentTemplates: {c: {template: {lifecycle: {data_retention: 1d}}}} | not judged
+            | indexTemplates: {t: {index_patterns: [logs-*], priority: 500}}                                  | not judged
+            | indexTemplates: {t: {index_patterns: [logs-shop-*], priority: 500}}                             | harmless
+            | indices: {b: {aliases: {g: {is_write_index: true}}}}                                            | not judged
+            indices: {a: {}}                 | indices: {a: {mappings: {runtime: {f: {type: long}}}}}         | not judged
+            roles: {r: {cluster: [all, monitor]}} | roles: {r: {cluster: [all]}}                              | not judged
             | existing: Adopt, roles: {r: {}}                                                                 | not judged
             """)
     void ofContent(String before, String after, String verdict) {
@@ -163,6 +193,7 @@ class VerdictsTest {
             [a-*]                                | [a-*], composed_of: [expiring]       | indices
             [events-audit-*], priority: 300      | [events-audit-*], priority: 250      | harmless
             [events-audit-*], priority: 300      | [events-audit-*, a-*], priority: 300 | harmless
+            [events-audit-*], priority: 300      | [events-audit-*], priority: 200      | not judged
             [events-audit-*], priority: 300      | [e*], priority: 300                  | not judged
             """)
     void ofATemplateBesideOneThatDeletes(String before, String after, String verdict) {

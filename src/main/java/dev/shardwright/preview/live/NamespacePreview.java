@@ -9,6 +9,7 @@ import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -116,6 +117,8 @@ final class NamespacePreview {
         List<DryRun> related = new ArrayList<>(List.of(run));
         if (run.is(ClusterContent.class)) {
             related.addAll(namespace.known(ClusterContent.class, denied::add));
+        } else if (run.is(IndexLifecycle.class)) {
+            related.addAll(namespace.known(IndexLifecycle.class, why -> {}));
         } else if (run.is(SnapshotSchedule.class) || run.is(SnapshotRepository.class)) {
             related.addAll(namespace.known(SnapshotSchedule.class, why -> {}));
         }

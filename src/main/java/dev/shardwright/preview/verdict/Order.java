@@ -25,10 +25,15 @@ final class Order {
         if (age.matches() && least.matches()) {
             String unit = least.group(2);
             boolean varies = MOST_MINUTES.containsKey(unit) && !unit.equals(age.group(2));
-            return Long.parseLong(age.group(1)) * MINUTES.get(age.group(2))
-                    >= Long.parseLong(least.group(1)) * (varies ? MOST_MINUTES : MINUTES).get(unit);
+            return minutes(value) >= Long.parseLong(least.group(1)) * (varies ? MOST_MINUTES : MINUTES).get(unit);
         }
         return (value.equals("true") && other.equals("false")) || Quantities.isAtLeast(value, other);
+    }
+
+    /** No age means for ever. */
+    static long minutes(String text) {
+        Matcher age = AGE.matcher(text);
+        return age.matches() ? Long.parseLong(age.group(1)) * MINUTES.get(age.group(2)) : Long.MAX_VALUE;
     }
 
     static boolean isLess(String value, String other) {

@@ -5,15 +5,25 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.content.Bodies;
 import dev.shardwright.elasticsearch.Wildcards;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What all ClusterContents of a cluster declare: which template a new index gets, and when it is deleted. */
 record Templates(ObjectNode declared) {
     private static final String NEVER = "999999999y";
+
+    /**
+     * @param age at which an index is deleted. If that is not known, a text that names what it depends on
+     * @param terms from when the age counts, and for what the deletion waits
+     */
+    private record Expiry(String age, String terms) {
+        boolean isNotBefore(Expiry old) {
+            return equals(old) || age.equals(NEVER) || (terms.equals(old.terms) && Order.isAtLeast(age, old.age));
+        }
+    }
 
     /** @param specs an object of a later one replaces that of an earlier one */
     static Templates of(Stream<JsonNode> specs) {
@@ -26,7 +36,7 @@ record Templates(ObjectNode declared) {
 
     /** Whether an index that this template matches, or has matched, is deleted earlier. */
     boolean expiresSooner(Templates old, String template) {
-        return names(old, template).anyMatch(name -> Order.isLess(age(name), old.age(name)));
+        return names(old, template).anyMatch(name -> Order.isLess(expiry(name).age, old.expiry(name).age));
     }
 
     /** Whether each index stays as long, and keeps its template unless this one is more specific. */
@@ -37,7 +47,7 @@ record Templates(ObjectNode declared) {
                     && !name.startsWith("*")
                     && !old.patterns(earlier).contains(name);
             return (winner(name).equals(earlier) || (winner(name).equals(template) && isSpecific))
-                    && (age(name).equals(old.age(name)) || Order.isAtLeast(age(name), old.age(name)));
+                    && expiry(name).isNotBefore(old.expiry(name));
         });
     }
 
@@ -56,20 +66,21 @@ record Templates(ObjectNode declared) {
         return Stream.concat(Stream.of(own), both.limit(1));
     }
 
+    /** Elasticsearch refuses a second template of the same priority. The result is then the name of neither. */
     private String winner(String index) {
-        return templates()
+        TreeMap<Long, String> byPriority = new TreeMap<>(Map.of(-1L, ""));
+        templates()
                 .filter(name -> patterns(name).stream().anyMatch(pattern -> Wildcards.match(pattern, index)))
-                .max(Comparator.comparing(name -> body(name).path("priority").asLong()))
-                .orElse("");
+                .forEach(name -> byPriority.merge(body(name).path("priority").asLong(), name, (a, b) -> a + "," + b));
+        return byPriority.lastEntry().getValue();
     }
 
-    /** The age at which an index is deleted. If that is not known, a text that names what it depends on. */
-    private String age(String index) {
+    private Expiry expiry(String index) {
         JsonNode template = body(winner(index));
         Map<String, JsonNode> values = new HashMap<>();
         for (String name : Order.texts(template.path("composed_of"))) {
             if (!declared.path("componentTemplates").has(name)) {
-                return "components of " + template.path("composed_of") + template.at("/template/settings");
+                return new Expiry("components " + template.path("composed_of"), "" + template.at("/template/settings"));
             }
             addValues(declared.path("componentTemplates").path(name), values);
         }
@@ -78,9 +89,10 @@ record Templates(ObjectNode declared) {
         String name = values.getOrDefault("index.lifecycle.name", declared.nullNode()).asText(null);
         JsonNode phases = declared.path("lifecyclePolicies").path(name).findPath("phases");
         if (name == null || phases.isMissingNode() || !retention.equals(NEVER)) {
-            return name == null ? retention : "policy " + name + " or " + retention;
+            return new Expiry(name == null ? retention : "policy " + name + " or " + retention, "");
         }
-        return phases.has("delete") ? phases.at("/delete/min_age").asText("0d") : NEVER;
+        String age = phases.has("delete") ? phases.at("/delete/min_age").asText("0d") : NEVER;
+        return new Expiry(age, phases.at("/hot/actions/rollover") + " " + phases.at("/delete/actions"));
     }
 
     private static void addValues(JsonNode body, Map<String, JsonNode> values) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Decides by verdicts.yaml whether each change of one resource is harmless, a loss, or not judged.
  *
- * @param before our resources as they are stored. ClusterContents and SnapshotSchedules also decide about others
+ * @param before our resources as they are stored. A verdict can depend on others in the namespace
  */
 public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<ResourceId, JsonNode> after) {
     private static final JsonNode TABLE = Kinds.document("/dev/shardwright/verdicts.yaml");
@@ -81,6 +81,9 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
     }
 
     private boolean is(String direction, SpecField field) {
+        if (direction.contains("+")) {
+            return Stream.of(direction.split("[+]", -1)).allMatch(part -> is(part, field));
+        }
         JsonNode old = orDefault(field, field.before());
         JsonNode now = orDefault(field, field.after());
         boolean hasAll = Order.covers(field.name(), now, old);
@@ -110,7 +113,9 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
     private boolean holds(JsonNode condition, SpecField field) {
         ObjectNode edit = JsonNodeFactory.instance.objectNode().put("resource", id.name());
         edit.put("key", field.path().replaceFirst("(?s).*\\[(.*)]", "$1")).put("text", "" + field.after());
-        edit.setAll(Map.of("old", field.before(), "value", field.after()));
+        edit.put("path", field.path()).setAll(Map.of("old", field.before(), "value", field.after()));
+        specs("IndexLifecycle", before).forEach(edit.putArray("oldLifecycles")::add);
+        specs("SnapshotSchedule", after).forEach(edit.putArray("schedules")::add);
         specs("SnapshotSchedule", after)
                 .filter(schedule -> !schedule.path("suspend").asBoolean())
                 .map(schedule -> schedule.at("/template/spec/repositoryRef/name"))
@@ -126,18 +131,20 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
                 || (!id.namespace().isEmpty() && after.containsKey(new ResourceId("ElasticCluster", namespace, name)));
     }
 
-    /** How many minutes the snapshots reach back that maxCount keeps. */
+    /** How many minutes the snapshots reach back that retention keeps. */
     private long history(Map<ResourceId, JsonNode> side) {
         int count = spec(side).at("/retention/maxCount").asInt();
         String schedule = spec(side).path("schedule").asText();
-        return count == 0 ? Long.MAX_VALUE : count * RetentionPreview.minutesPerRun(schedule);
+        long age = Order.minutes(spec(side).at("/retention/maxAge").asText());
+        return count == 0 ? age : Math.min(age, count * RetentionPreview.minutesPerRun(schedule));
     }
 
     /** An object that leaves a spec stays in the cluster, or its deletion is a loss by itself. */
     private Templates templates(Map<ResourceId, JsonNode> side) {
-        return Templates.of(Stream.concat(specs(id.kind(), before), specs(id.kind(), side))
+        Stream<JsonNode> specs = Stream.concat(specs(id.kind(), before), specs(id.kind(), side))
                 .filter(spec -> Stream.of("/clusterRef", "/external/url")
-                        .allMatch(cluster -> spec.at(cluster).equals(spec(after).at(cluster)))));
+                        .allMatch(cluster -> spec.at(cluster).equals(spec(after).at(cluster))));
+        return Templates.of(Stream.concat(Stream.of(TABLE.get("builtIn")), specs));
     }
 
     private Stream<JsonNode> specs(String kind, Map<ResourceId, JsonNode> side) {
