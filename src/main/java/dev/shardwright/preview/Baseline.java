@@ -25,8 +25,10 @@ public interface Baseline extends AutoCloseable {
      *
      * @return empty if they cannot be read, which does not mean that there are none
      */
-    Optional<List<Manifest>> existing(String kind, String namespace);
+    default Optional<List<Manifest>> existing(String kind, String namespace) {
+        return Optional.empty();
+    }
 
     @Override
-    void close();
+    default void close() {}
 }

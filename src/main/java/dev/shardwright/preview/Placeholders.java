@@ -31,16 +31,12 @@ public final class Placeholders {
                 || in(manifest.json()).isEmpty()) {
             return List.of();
         }
-        Stream<JsonNode> fields =
-                SpecField.changed(
-                                manifest.id().kind(),
-                                MissingNode.getInstance(),
-                                manifest.json().path("spec"))
-                        .stream()
-                        .filter(field ->
-                                (!field.after().isObject() || field.name().contains("resources"))
-                                        && !field.name().startsWith("rename."))
-                        .map(SpecField::after);
+        JsonNode spec = manifest.json().path("spec");
+        Stream<JsonNode> fields = SpecField.spec(manifest.id().kind(), MissingNode.getInstance(), spec)
+                .leaves()
+                .filter(field -> !field.after().isObject() || field.name().contains("resources"))
+                .filter(field -> !field.name().startsWith("rename."))
+                .map(SpecField::after);
         return Stream.concat(
                         Stream.of("/metadata/name", "/metadata/namespace", "/metadata/labels")
                                 .map(manifest.json()::at),

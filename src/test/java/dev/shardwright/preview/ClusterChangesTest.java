@@ -9,6 +9,7 @@ import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.preview.explain.Forecast;
 import dev.shardwright.preview.live.ClusterChanges;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -141,7 +142,7 @@ class ClusterChangesTest {
     private static ResourceReport report(Scene scene) {
         ResourceReportBuilder findings = ResourceReport.of(new ResourceId("ElasticCluster", "default", "es"));
         ClusterChanges.describe(
-                Optional.empty(), new Forecast(scene.wanted(), scene.observe(), scene.plan(), Fixtures.NOW), findings);
+                Optional.empty(), new Forecast(scene.wanted(), scene.observe(), scene.plan(), Fixtures.NOW), (pool, field) -> List.of(field.text()), findings);
         return findings.build();
     }
 }

@@ -92,6 +92,15 @@ class PreviewOutputTest {
     }
 
     @Test
+    void findingsAndLossesKeepTheirFieldsInJson() throws IOException {
+        String output = compare(folder, cluster("volumeRetention: Delete"), "", "-o", "json").output();
+        JsonNode resource = new ObjectMapper().readTree(output).at("/resources/0");
+
+        assertThat(resource.at("/warnings/0").fieldNames()).toIterable().containsExactly("reason", "message", "place");
+        assertThat(resource.at("/losses/0").fieldNames()).toIterable().containsExactly("of", "message", "names");
+    }
+
+    @Test
     void withoutAClusterThereIsNoPreviewUnlessTheUserAsksForNone() throws IOException {
         Path file = Files.writeString(folder.resolve("search.yaml"), CLUSTER);
         Path kubeconfig = Files.writeString(folder.resolve("config"), "apiVersion: v1\nkind: Config\n");

@@ -41,7 +41,7 @@ final class Previews {
         ElasticCluster current = world.resource().live();
         Forecast before = forecast(world, current, ElasticsearchFacts.NONE);
         ResourceReportBuilder findings = ResourceReport.of(ID, ResourceReport.Change.CHANGED);
-        ClusterChanges.describe(Optional.of(before), forecast(world, current.withSpec(spec), poll(world)), findings);
+        ClusterChanges.describe(Optional.of(before), forecast(world, current.withSpec(spec), poll(world)), (pool, field) -> List.of(field.text()), findings);
         return findings.build();
     }
 

@@ -115,25 +115,15 @@ public final class OldFiles implements Baseline {
         }
         for (ResourceId id : ours.keySet()) {
             if (after.get(id).isEmpty() && Kinds.type(id.kind()).isPresent()) {
+                String unread = "it is deleted, and its old manifest is not valid or has placeholders";
                 ResourceReport report = invalid.contains(id)
-                        ? ResourceReport.of(id, Change.DELETED)
-                                .build()
-                                .unknown(
-                                        "what its deletion does: it is deleted, and its old manifest is not valid or has placeholders")
+                        ? ResourceReport.of(id).build().unknown("what its deletion does: " + unread)
                         : deleted(id, after);
                 reports.add(others.addTo(new VerdictRule(id, stored, next).addTo(report), ours.get(id)));
             }
         }
         return reports;
     }
-
-    @Override
-    public Optional<List<Manifest>> existing(String kind, String inNamespace) {
-        return Optional.empty();
-    }
-
-    @Override
-    public void close() {}
 
     /** A cluster that starts empty has nothing to lose. A repository has its own data. */
     private boolean hasNewCluster(Manifest manifest, Resources after) {

@@ -49,16 +49,11 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
             if (starts) {
                 Pod pod = pod(pool, registry);
                 JsonNode json = api.json(pod);
-                pods.put(
-                        pool.name(),
-                        attempt(
-                                        field(pool),
-                                        "its pods",
-                                        Admission::isForAllClients,
-                                        () -> api.tryCreate(Resources.of(Pod.class, namespace), json))
-                                .map(admitted -> api.typed(admitted, Pod.class))
-                                .orElse(pod)
-                                .getSpec());
+                Supplier<ObjectNode> dryRun = () -> api.tryCreate(Resources.of(Pod.class, namespace), json);
+                Pod admitted = attempt(field(pool), "its pods", Admission::isForAllClients, dryRun)
+                        .map(answer -> api.typed(answer, Pod.class))
+                        .orElse(pod);
+                pods.put(pool.name(), admitted.getSpec());
             }
         }
         return pods;
@@ -147,11 +142,11 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
             } else if (QuotaUsage.isRefusal(message)) {
                 return Optional.empty();
             } else if (isCertain.test(Rejection.message(e))) {
-                findings.addProblems(PreviewFinding.of(ConditionReason.Rejected, field + ": Kubernetes refuses " + what + ": " + message));
+                String text = field + ": Kubernetes refuses " + what + ": " + message;
+                findings.addProblems(PreviewFinding.of(ConditionReason.Rejected, text));
             } else {
-                findings.addWarnings(PreviewFinding.of(
-                        ConditionReason.Rejected,
-                        field + ": a policy refuses " + what + " when you create them: " + message));
+                String text = field + ": a policy refuses " + what + " when you create them: " + message;
+                findings.addWarnings(PreviewFinding.of(ConditionReason.Rejected, text));
             }
         }
         return Optional.empty();

@@ -29,11 +29,7 @@ public record ClusterChanges(Optional<Forecast> before, Forecast after, Outlook 
     private static final int NAMED = 5;
 
     /** @param before the plan for the current spec; empty if there is none, or if it is not known */
-    public static void describe(Optional<Forecast> before, Forecast after, ResourceReportBuilder findings) {
-        describe(before, after, (pool, field) -> List.of(field.text()), findings);
-    }
-
-    static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, ResourceReportBuilder findings) {
+    public static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, ResourceReportBuilder findings) {
         Outlook outlook = Outlook.of(after.cluster(), after.seen(), after.plan(), after.now());
         ClusterChanges changes = new ClusterChanges(before, after, outlook, findings);
         changes.pools(causes);

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The objects of other kinds in the files, for one namespace. They are applied together with our resources. */
@@ -56,11 +57,7 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
         if (file.isEmpty()) {
             return before.map(json -> api.typed(json, kind));
         }
-        ObjectNode old = before.orElseGet(() -> {
-            ObjectNode empty = file.get().objectNode();
-            empty.putObject("metadata").put("name", name);
-            return empty;
-        });
+        ObjectNode old = before.orElseGet(() -> api.json(Map.of("metadata", Map.of("name", name))));
         return Optional.of(api.typed(ApplyMethod.of(old).result(old, file.get()), kind));
     }
 

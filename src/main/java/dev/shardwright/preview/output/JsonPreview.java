@@ -5,17 +5,14 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.preview.Loss;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.Preview;
-import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceReport;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The preview for programs. The names are written out here, so that renaming a record does not change them. */
+/** The preview for programs. Findings and losses have the fields of their records. */
 final class JsonPreview {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -51,8 +48,7 @@ final class JsonPreview {
             change.nodes().forEach(pool.putArray("nodes")::add);
             change.causes().forEach(pool.putArray("causes")::add);
         }
-        findings(report.problems(), resource.putArray("problems"));
-        findings(report.warnings(), resource.putArray("warnings"));
+        resource.putPOJO("problems", report.problems()).putPOJO("warnings", report.warnings());
         report.blocked().forEach(resource.putArray("blocked")::add);
         report.notes().forEach(resource.putArray("notes")::add);
         report.unchecked().forEach(resource.putArray("unchecked")::add);
@@ -60,23 +56,6 @@ final class JsonPreview {
         report.fields().forEach(resource.putArray("fields")::add);
         report.notJudged().forEach(resource.putArray("notJudged")::add);
         report.harmless().forEach(resource.putArray("harmless")::add);
-        ArrayNode losses = resource.putArray("losses");
-        for (Loss loss : report.losses()) {
-            loss.names()
-                    .forEach(losses.addObject()
-                            .put("of", loss.of().name())
-                            .put("message", loss.message())
-                            .putArray("names")::add);
-        }
-        return resource;
-    }
-
-    private static void findings(List<PreviewFinding> findings, ArrayNode into) {
-        for (PreviewFinding finding : findings) {
-            into.addObject()
-                    .put("reason", finding.reason())
-                    .put("message", finding.message())
-                    .put("place", finding.place());
-        }
+        return resource.putPOJO("losses", report.losses());
     }
 }

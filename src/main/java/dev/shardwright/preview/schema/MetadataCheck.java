@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Checks the metadata of a resource. The API server does that for all kinds, so a CRD has no schema for it. */
-final class MetadataCheck {
+record MetadataCheck(List<Violation> found) {
     private static final List<String> FIELDS = List.of(
             "name",
             "namespace",
@@ -35,13 +35,9 @@ final class MetadataCheck {
     private static final Pattern LABEL = Pattern.compile("(" + TOKEN + ")?");
     private static final Pattern ANY = Pattern.compile("(?s).*");
 
-    private final List<Violation> found = new ArrayList<>();
-
-    private MetadataCheck() {}
-
     /** @param spec the schema of the spec, to find a field that is at the wrong level */
     static List<Violation> of(JsonNode metadata, JsonNode spec) {
-        MetadataCheck check = new MetadataCheck();
+        MetadataCheck check = new MetadataCheck(new ArrayList<>());
         for (Map.Entry<String, JsonNode> field : metadata.properties()) {
             if (!FIELDS.contains(field.getKey())) {
                 check.found.add(StructureCheck.unknown("metadata", field.getKey(), FIELDS, spec));

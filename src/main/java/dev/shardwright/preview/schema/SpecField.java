@@ -35,11 +35,6 @@ public record SpecField(String name, String path, JsonNode schema, JsonNode befo
         return new SpecField("", "spec", schema, before, after);
     }
 
-    /** The fields in which two specs differ. An object with free content is one field. */
-    public static List<SpecField> changed(String kind, JsonNode before, JsonNode after) {
-        return spec(kind, before, after).leaves().toList();
-    }
-
     /** A number is read as int or as long, which are not equal as nodes. */
     private boolean differs() {
         return !before.equals((one, other) -> one.toString().compareTo(other.toString()), after);
@@ -66,7 +61,8 @@ public record SpecField(String name, String path, JsonNode schema, JsonNode befo
         return new SpecField(inner, at, schema.path("properties").path(key), before.path(key), after.path(key));
     }
 
-    private Stream<SpecField> leaves() {
+    /** The changed fields at all depths. An object with free content is one field. */
+    public Stream<SpecField> leaves() {
         boolean isFree = Schemas.keepsUnknownFields(schema) || !(schema.has("properties") || schema.has(Schemas.KEYS));
         return isFree || after.isTextual() ? Stream.of(this) : parts().stream().flatMap(SpecField::leaves);
     }

@@ -11,18 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks the names, types and limits of the fields of a spec. */
-final class StructureCheck {
+record StructureCheck(JsonNode spec, List<Violation> found) {
     private static final int MOST_PLACES = 3;
 
-    private final JsonNode spec;
-    private final List<Violation> found = new ArrayList<>();
-
-    private StructureCheck(JsonNode spec) {
-        this.spec = spec;
-    }
-
     static List<Violation> of(JsonNode value, JsonNode schema) {
-        StructureCheck check = new StructureCheck(schema);
+        StructureCheck check = new StructureCheck(schema, new ArrayList<>());
         check.value(value, schema, "spec");
         return check.found;
     }
