@@ -134,9 +134,10 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
     /** How many minutes the snapshots reach back that retention keeps. */
     private long history(Map<ResourceId, JsonNode> side) {
         int count = spec(side).at("/retention/maxCount").asInt();
-        String schedule = spec(side).path("schedule").asText();
+        long interval = RetentionPreview.minutesPerRun(spec(side).path("schedule").asText());
         long age = Order.minutes(spec(side).at("/retention/maxAge").asText());
-        return count == 0 ? age : Math.min(age, count * RetentionPreview.minutesPerRun(schedule));
+        long least = spec(side).at("/retention/minCount").asInt() * interval;
+        return Math.max(least, count == 0 ? age : Math.min(age, count * interval));
     }
 
     /** An object that leaves a spec stays in the cluster, or its deletion is a loss by itself. */
