@@ -66,7 +66,7 @@ class QuietOperationsTest {
                 .awaitSettled(A_FEW_NODES);
         cluster.elastic().send("PUT", "/books", "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
 
-        applyAndWait(cluster, SINGLE, A_FEW_NODES);
+        applyAndWait(cluster, SINGLE.put("/update/snapshotBeforeUpgrade", "false"), A_FEW_NODES);
         applyAndWait(cluster, restarted(SINGLE), A_FEW_NODES);
 
         cluster.namespace().apply(SINGLE.put("/hibernate", "true"));
