@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.observation.NodeCondition.State;
+import dev.shardwright.cluster.observation.NodeProcess;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -27,6 +30,9 @@ final class Outage {
 
     /** A changed password or certificate needs up to two minutes to reach the nodes, which serve meanwhile. */
     private static final Duration FOR_CREDENTIALS = Duration.ofMinutes(3);
+
+    /** A node opens its port before it loads shards, so the size of its data does not count. */
+    private static final Duration SLOWEST_START = Duration.ofMinutes(4);
 
     private static final Set<FailureKind> OF_CREDENTIALS =
             Set.of(FailureKind.TLS, FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN);
@@ -78,6 +84,38 @@ final class Outage {
                 .stream();
     }
 
+    /** A start for which clients wait has less time than others. */
+    static Stream<Finding> slowStarts(ReconcileResult report) {
+        if (!mustServe(report) || report.awaitsData() || unattended(report).contains(Finding.CLUSTER)) {
+            return Stream.empty();
+        }
+        return formerMembers(report)
+                .filter(node -> node.state() == State.Joining && returns(node, report))
+                .filter(node -> report.seen().elasticsearch().pollFailure().isPresent()
+                        ? node.view().isMasterEligible()
+                        : report.isRed() && node.view().holdsShards())
+                .flatMap(node -> slowStart(node, report).stream())
+                .min(Comparator.comparing(Finding::deadline))
+                .stream();
+    }
+
+    /** A node that was not asked yet may have ended its start long ago. */
+    private static Optional<Finding> slowStart(NodePlan node, ReconcileResult report) {
+        return node.view()
+                .pod()
+                .filter(pod -> report.seen().elasticsearch().ownAnswerOf(pod).isPresent()
+                        || report.wasFound(StatusCheck.SlowStart, Finding.CLUSTER))
+                .flatMap(NodeProcess::of)
+                .flatMap(process -> Timestamps.parse(process.startedAt()))
+                .map(start -> new Finding(
+                        ConditionReason.NoProgress,
+                        Finding.CLUSTER,
+                        start.plus(SLOWEST_START),
+                        node.node() + " has been starting for more than " + SLOWEST_START.toMinutes()
+                                + " minutes, and clients fail meanwhile. See kubectl logs " + node.node()
+                                + ", and check whether its CPU or its volume is too slow"));
+    }
+
     /** What clients notice now. A node that is about to return to a cluster that serves is left out. */
     static Stream<Finding> current(ReconcileResult report) {
         if (report.awaitsData() && !report.hibernates()) {
@@ -123,7 +161,7 @@ final class Outage {
         return report.plan().nodes().stream().filter(node -> node.view().hasBeenMember());
     }
 
-    /** Waits for a host, a volume or an image have deadlines of their own. A start has that of {@link NoProgress}. */
+    /** Waits for a host, a volume, an image or a start have deadlines of their own. */
     private static boolean returns(NodePlan node, ReconcileResult report) {
         Optional<Pod> pod = node.view().pod().filter(found -> !NodeCondition.isOnSilentHost(found));
         return KubernetesWaits.getsNewVolume(node)

@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.cluster.security.Credentials;
+import dev.shardwright.operator.lease.Election;
+import io.fabric8.kubernetes.model.annotation.Version;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.plan.checks.FailedStep;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
@@ -31,6 +34,7 @@ enum StatusCheck {
     UnreadyNode(Kind.CAUSE, NodeFindings::unready),
     Shards(Kind.CAUSE_OF_OUTAGE, ShardFindings::of),
     UnexplainedOutage(Kind.OUTAGE, Outage::lasting),
+    SlowStart(Kind.OUTAGE, Outage::slowStarts),
     FailedResize(Kind.CAUSE, KubernetesWaits::failedResize),
     BlockedWrites(Kind.CAUSE, report -> report.facts().flatMap(ConditionMessages::blockedWrites).stream()
             .map(message -> Finding.now(ConditionReason.WritesBlocked, Finding.CLUSTER, message))),

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
@@ -36,6 +37,12 @@ class OutageTest extends ReconciledOverTime {
 
     private static Pods onSilentHost(Pods pod) {
         return SickScene.noLongerReady(pod).condition("ContainersReady", "True");
+    }
+
+    private String afterStartingFor(int time, Scene scene) {
+        scene.pod("es-all-0", pod -> pod.runningSince(Fixtures.NOW.minusSeconds(time).toString()));
+        reconcile(SickScene.answering(scene, NodeHealth.State.CLOSED, time));
+        return Reports.text(last, "Stalled");
     }
 
     /** The condition when the scene has lasted for a minute. */
@@ -87,9 +94,16 @@ class OutageTest extends ReconciledOverTime {
     }
 
     @Test
-    void slowStartIsNoAlarm() {
-        assertThat(run(10, withoutMaster().pod("es-all-0", Pods::running).pod("es-all-1", Pods::running)))
-                .startsWith("False Disrupted");
+    void startOfTheMajorityHasFourMinutes() {
+        assertThat(afterStartingFor(180, withoutMaster().pod("es-all-1", Pods::running))).startsWith("False Disrupted");
+        assertThat(last.deadlines()).contains(Fixtures.NOW.plusSeconds(60));
+        assertThat(afterStartingFor(240, withoutMaster().pod("es-all-1", Pods::running))).startsWith("True NoProgress: es-all-0 has been starting");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RED, 180, False", "RED, 240, True NoProgress: es-all-0 has been starting", "YELLOW, 600, False"})
+    void slowStartOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, int time, String stalled) {
+        assertThat(afterStartingFor(time, SickScene.dropped().answers(a -> a.health(health)))).startsWith(stalled);
     }
 
     @Test
