@@ -98,7 +98,7 @@ public record ClusterBackups(
             // The marks go before the status ends the recovery, so no volume that clients have written to has one.
             mark(result.seen().claims(), step.status().state().isOpen());
             step.create().ifPresent(api::create);
-            rule.obsolete().forEach(api::delete);
+            rule.obsolete().forEach(restore -> api.delete(restore, "the recovery no longer needs it"));
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isOutdated(e) || !step.status().state().isOpen()) {
                 return rule.waiting("the API server refused a step: " + Rejection.message(e), Rejection.is(e));

@@ -5,6 +5,8 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.elasticsearch.index.IndexApi;
+import dev.shardwright.kubernetes.DecisionLog;
 import dev.shardwright.workflow.WaitingException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,6 +79,34 @@ public final class TargetCluster {
     /** The answer to a request that must succeed. If the cluster refuses it, the workflow must wait. */
     public <T> T require(Function<DataApi, Reply<Outcome<T>>> request) {
         return accepted(ask(request));
+    }
+
+    public void deleteIndex(String name, String why) {
+        delete("index " + name, why, api -> api.deleteIndex(name));
+    }
+
+    public void deleteDataStream(String name, String why) {
+        delete("data stream " + name, why, api -> api.deleteDataStream(name));
+    }
+
+    public void deleteSnapshot(String repository, String name, String why) {
+        delete("snapshot " + name + " of repository " + repository, why, api -> api.deleteSnapshot(repository, name));
+    }
+
+    /** Like {@link #require}, with a line in the log. */
+    public <T> void delete(String object, String why, Function<DataApi, Reply<Outcome<T>>> request) {
+        require(api -> logDeletion(object, why, request.apply(api)));
+    }
+
+    /** Elasticsearch goes on after a time-out, and the next attempt may find nothing to delete. So that is logged too. */
+    public static <T> Reply<Outcome<T>> logDeletion(String object, String why, Reply<Outcome<T>> reply) {
+        if (reply instanceof Reply.Answer<Outcome<T>>(Outcome.Accepted<T>(T value))
+                && value != IndexApi.Deletion.NOTHING_THERE) {
+            DecisionLog.deleted(object, why);
+        } else if (reply instanceof Reply.Failure<Outcome<T>> failure && failure.problem() == FailureKind.TIMED_OUT) {
+            DecisionLog.write("may have deleted " + object + " (no answer in time)", why);
+        }
+        return reply;
     }
 
     /**

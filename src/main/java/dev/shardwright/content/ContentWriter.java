@@ -173,7 +173,11 @@ final class ContentWriter {
         return switch (change.write()) {
             case Change.PutObject(var body) ->
                 ask(api -> api.putObject(kind.orElseThrow(), name, body, change.action() == Change.Action.Create));
-            case Change.DeleteObject unused -> ask(api -> api.deleteObject(kind.orElseThrow(), name));
+            case Change.DeleteObject unused ->
+                ask(api -> TargetCluster.logDeletion(
+                        change.id().toString(),
+                        "it is no longer declared, and deletionPolicy is Delete",
+                        api.deleteObject(kind.orElseThrow(), name)));
             case Change.CreateIndex create -> ask(api -> api.createIndex(name, create.body()));
             case Change.PutMappings(var mappings) -> ask(api -> api.putMappings(name, mappings));
             case Change.SetIndexSettings(var settings) -> setIndexSettings(change.id(), settings);

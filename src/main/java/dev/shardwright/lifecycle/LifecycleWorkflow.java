@@ -170,7 +170,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                     "the proof has failed, and is repeated within an hour. " + found.describe(),
                     LATEST);
         }
-        references.api().delete(restore);
+        references.api().delete(restore, isNeeded ? "the proof has failed" : "the proof is no longer needed");
         return false;
     }
 
@@ -323,8 +323,12 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         if (!isStillDue) {
             return;
         }
-        run.write(report().starting(again, deletion(step, documents)));
-        cluster.require(api -> api.deleteIndex(index.name()));
+        IndexStep deletion = deletion(step, documents);
+        run.write(report().starting(again, deletion));
+        cluster.deleteIndex(
+                index.name(),
+                "it is older than rules.deleteAfter"
+                        + (deletion.snapshot() == null ? "" : ", and Snapshot " + deletion.snapshot() + " has it"));
         finishDeletion();
     }
 

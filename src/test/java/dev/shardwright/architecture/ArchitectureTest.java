@@ -101,6 +101,17 @@ class ArchitectureTest {
             .areAssignableTo(InstantSource.class);
 
     @ArchTest
+    static final ArchRule deletionsAreLogged = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.shardwright.elasticsearch..", "dev.shardwright.kubernetes.apply")
+            .and()
+            .haveNameNotMatching(".*[.](TargetCluster|KubernetesActions)")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe("deletes without a line in the log", access -> access.getTarget()
+                    .getFullName()
+                    .matches(".*(Api[.]delete(Index|DataStream|Snapshot|Within)[(].*|KubernetesApi[.]delete[(][^,]*)")));
+
+    @ArchTest
     static final ArchRule desiredObjectsDoNotDependOnThePlan = noClasses()
             .that()
             .resideInAPackage("dev.shardwright.cluster.resources..")

@@ -7,6 +7,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.resources.RestartRequest;
+import dev.shardwright.kubernetes.DecisionLog;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ownership;
@@ -32,12 +33,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Does the steps that do not apply a desired object. Each step is idempotent. */
 public final class KubernetesActions {
-    private static final Logger LOG = LoggerFactory.getLogger(KubernetesActions.class);
+    private static final String UNUSED = "the cluster no longer needs it";
 
     private final KubernetesApi api;
     private final Children caches;
@@ -70,9 +69,11 @@ public final class KubernetesActions {
                                     ConfigMap.class,
                                     Names.bootstrap(cluster.getMetadata().getName()));
                         case KubernetesAction.DropRevision(var name) -> dropRevision(cluster, name);
-                        case KubernetesAction.DropStatefulSet(var set) -> delete(set);
+                        case KubernetesAction.DropStatefulSet(var set) ->
+                            delete(set, "its pool was removed from the spec, and has no nodes left");
                         case KubernetesAction.CreateSnapshot(var snapshot) -> create(snapshot);
-                        case KubernetesAction.CancelSnapshot(var snapshot) -> delete(snapshot);
+                        case KubernetesAction.CancelSnapshot(var snapshot) ->
+                            delete(snapshot, "it has not started, and the upgrade no longer waits for it");
                     });
         }
         return failures;
@@ -85,7 +86,7 @@ public final class KubernetesActions {
 
     /** Deletes one of the operator's own objects, if it exists in the version that the cache has. */
     <T extends HasMetadata> List<ApplyFailure> delete(ElasticCluster cluster, Class<T> kind, String name) {
-        return caches.own(kind, cluster, name).map(this::delete).orElse(List.of());
+        return caches.own(kind, cluster, name).map(own -> delete(own, UNUSED)).orElse(List.of());
     }
 
     /**
@@ -181,15 +182,15 @@ public final class KubernetesActions {
         return caches.list(kind, cluster).stream()
                 .filter(o -> Ownership.by(cluster, o)
                         && !keep.contains(o.getMetadata().getName()))
-                .flatMap(o -> delete(o).stream())
+                .flatMap(o -> delete(o, UNUSED).stream())
                 .toList();
     }
 
-    private <T extends HasMetadata> List<ApplyFailure> delete(T existing) {
-        return delete(existing, () -> api.delete(existing));
+    private <T extends HasMetadata> List<ApplyFailure> delete(T existing, String why) {
+        return delete(existing, why, () -> api.delete(existing));
     }
 
-    private <T extends HasMetadata> List<ApplyFailure> delete(T existing, Runnable request) {
+    private <T extends HasMetadata> List<ApplyFailure> delete(T existing, String why, Runnable request) {
         if (existing.getMetadata().getDeletionTimestamp() != null || !expectations.deleted(existing)) {
             return List.of();
         }
@@ -197,7 +198,7 @@ public final class KubernetesActions {
         try {
             // The resourceVersion is a precondition: only the version of the object that the plan used is deleted.
             request.run();
-            LOG.info("deleted {} in {}", object, existing.getMetadata().getNamespace());
+            DecisionLog.deleted(object, why);
             return List.of();
         } catch (KubernetesClientException e) {
             expectations.notDeleted(existing);
@@ -206,18 +207,16 @@ public final class KubernetesActions {
     }
 
     private List<ApplyFailure> replace(Pod pod, String why, Optional<Duration> gracePeriod) {
-        LOG.info(
-                "deleting pod {} in {}: {}",
-                pod.getMetadata().getName(),
-                pod.getMetadata().getNamespace(),
-                why);
-        return gracePeriod.isEmpty() ? delete(pod) : delete(pod, () -> api.deleteWithin(pod, gracePeriod.get()));
+        return gracePeriod.isEmpty()
+                ? delete(pod, why)
+                : delete(pod, why, () -> api.deleteWithin(pod, gracePeriod.get()));
     }
 
     /** If the operator stops between the two, the StatefulSet controller creates the claim for the pod that waits. */
     private List<ApplyFailure> replaceVolume(PersistentVolumeClaim claim, Pod pod) {
-        List<ApplyFailure> failures = delete(claim);
-        return failures.isEmpty() ? replace(pod, "the host of its volume is gone", Optional.empty()) : failures;
+        String why = "the host of its volume is gone";
+        List<ApplyFailure> failures = delete(claim, why);
+        return failures.isEmpty() ? replace(pod, why, Optional.empty()) : failures;
     }
 
     private List<ApplyFailure> untrack(PersistentVolumeClaim claim) {

@@ -262,7 +262,7 @@ final class TrialRunner {
             return;
         }
         try {
-            api.delete(pod);
+            api.delete(pod, "no trial needs it any more");
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isOutdated(e)) {
                 throw e;

@@ -1,6 +1,8 @@
 package dev.shardwright.kubernetes.apply;
 
+import dev.shardwright.kubernetes.DecisionLog;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -61,6 +63,12 @@ public interface KubernetesApi {
 
     /** Deletes exactly this version of the object: its resourceVersion is a precondition. */
     void delete(HasMetadata object);
+
+    /** The same, with a line in the log. */
+    default void delete(HasMetadata object, String why) {
+        delete(object);
+        DecisionLog.deleted(Names.withKind(object), why);
+    }
 
     /** Deletes exactly this version of a pod, with another grace period than its own where that is supported. */
     default void deleteWithin(Pod pod, Duration gracePeriod) {

@@ -76,7 +76,11 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
                         Origin.uidForDeletion(snapshot).equals(info.metadata().get(SnapshotMetadata.UID)))
                 .filter(info -> rule == DeletionRule.Delete || info.state() == SnapshotInfo.State.IN_PROGRESS);
         if (wanted.isPresent()) {
-            cluster.require(api -> api.deleteSnapshot(repository, name));
+            cluster.deleteSnapshot(
+                    repository,
+                    name,
+                    "its Snapshot was deleted "
+                            + (rule == DeletionRule.Delete ? "with deletionPolicy Delete" : "while it was running"));
         }
     }
 

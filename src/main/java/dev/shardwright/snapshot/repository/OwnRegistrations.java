@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.answer.Outcome;
@@ -85,10 +86,11 @@ record OwnRegistrations(String uid, List<String> digests) {
     }
 
     /** Removes the registration of a repository, if this resource has made it. The snapshots are kept. */
-    Reply<Outcome<Done>> remove(DataApi api, String name) {
+    Reply<Outcome<Done>> remove(DataApi api, String name, String why) {
         return api.repository(name)
                 .then(found -> found.filter(f -> include(name, f)).isPresent()
-                        ? api.deleteRepository(name)
+                        ? TargetCluster.logDeletion(
+                                "the registration of repository " + name, why, api.deleteRepository(name))
                         : Reply.answer(new Outcome.Accepted<>(new Done())));
     }
 

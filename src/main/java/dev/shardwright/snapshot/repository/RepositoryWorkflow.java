@@ -244,7 +244,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             checkOtherWriters();
         }
         if (keepsOmittedSettings() && found.filter(wanted::lacksSettingOf).isPresent()) {
-            require(api -> OwnRegistrations.of(run.resource()).remove(api, wanted.name()));
+            require(api -> OwnRegistrations.of(run.resource())
+                    .remove(api, wanted.name(), "it is registered again with fewer settings"));
         }
         send(wanted, report().inProgress(SnapshotReason.Registering, "registering the repository"));
         Optional<RepositoryInfo> registered = registration();

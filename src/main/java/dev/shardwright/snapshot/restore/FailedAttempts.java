@@ -53,15 +53,16 @@ record FailedAttempts(RestoreRun at) {
                 at.cluster().ask(DataApi::dataStreams));
         RestoredState features = new RestoredState(at.cluster(), at.restore(), failed);
         if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
+            String why = "left by a failed attempt of the recovery";
             List<String> replaced = Features.systemIndices(at.spec(), next);
             if (!replaced.containsAll(failed.coverage().system())) {
-                at.cluster().require(DataApi::resetFeatures);
+                at.cluster().delete("the feature states", why, DataApi::resetFeatures);
                 requireNoUsers(failed.coverage().system().stream()
                         .filter(index -> !replaced.contains(index))
                         .toList());
             }
-            at.cluster().require(DataApi::deleteLegacyTemplates);
-            new RestoredIndices(at.cluster()).delete(left);
+            at.cluster().delete("the legacy templates", why, DataApi::deleteLegacyTemplates);
+            new RestoredIndices(at.cluster()).delete(left, why);
         }
         failed.tuning().ifPresent(tuning -> tuning.undo(at.cluster()));
         new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));

@@ -75,6 +75,7 @@ record RestorePreparation(
                             .orElse(null))
                     .choice(latest.flatMap(LatestSnapshot::note).orElse(null))
                     .build());
+            RestoreLog.choice(run.resource(), place, references.repository(run.resource()));
         } catch (FailedException e) {
             run.write(new RestoreReport(run.resource(), run.now()).refused(null, e.reason(), e.getMessage()));
         }

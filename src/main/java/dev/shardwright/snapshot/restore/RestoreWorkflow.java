@@ -96,6 +96,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreRecord found = new RestoreStarter(at(record), record).start();
         RestoreRecord started = record.made() == null ? withExcuses(found, record) : record;
         run.write(report(record).restoring(started));
+        if (record.made() == null) {
+            RestoreLog.overwritten(started);
+        }
         return started;
     }
 

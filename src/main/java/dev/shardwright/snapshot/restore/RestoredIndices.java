@@ -53,16 +53,16 @@ record RestoredIndices(TargetCluster cluster) {
     }
 
     /** Deletes the indices, the last first, and the data streams that have no others. Members of other data streams stay. */
-    void delete(List<IndexDetails> indices) {
+    void delete(List<IndexDetails> indices, String why) {
         indices.forEach(this::unblock);
         NavigableSet<String> names =
                 indices.stream().map(IndexDetails::name).collect(Collectors.toCollection(TreeSet::new));
         for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
             if (!stream.all().isEmpty() && names.containsAll(stream.all())) {
-                cluster.require(api -> api.deleteDataStream(stream.name()));
+                cluster.deleteDataStream(stream.name(), why);
             }
             stream.all().forEach(names::remove);
         }
-        names.reversed().forEach(index -> cluster.require(api -> api.deleteIndex(index)));
+        names.reversed().forEach(index -> cluster.deleteIndex(index, why));
     }
 }

@@ -2,9 +2,11 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.connection.ErrorText;
+import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.ShortList;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,9 +48,10 @@ record TestCopyPolicy() implements RestorePolicy {
     public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
         String uid = at.restore().getMetadata().getUid();
         RestoredIndices indices = new RestoredIndices(at.cluster());
-        indices.delete(indices.read(record.targetNames()).stream()
+        List<IndexDetails> copies = indices.read(record.targetNames()).stream()
                 .filter(index -> uid.equals(index.settings().get(NewRestore.COPY_OF)))
-                .toList());
+                .toList();
+        indices.delete(copies, "it is the copy of a drill or a proof that has ended");
     }
 
     @Override

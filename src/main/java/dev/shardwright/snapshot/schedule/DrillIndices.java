@@ -48,11 +48,12 @@ record DrillIndices(TargetCluster cluster, String repository, String snapshot, S
      */
     void delete() {
         Found found = find();
+        String why = "a drill has left this copy from snapshot " + snapshot;
         for (String index : found.indices()) {
-            cluster.require(api -> api.deleteIndex(index));
+            cluster.deleteIndex(index, why);
         }
         for (String stream : found.streams()) {
-            cluster.require(api -> api.deleteDataStream(stream));
+            cluster.deleteDataStream(stream, why);
         }
         if (!found.doubtful().isEmpty()) {
             throw new WaitingException(

@@ -29,7 +29,7 @@ record ExpiredSnapshot(TargetCluster cluster, String repository, String name, St
      * @param newest the newest successful snapshot. It must exist in the repository, because other clients can delete
      *     snapshots too. Empty if there is none, or if it is in another repository
      */
-    Result delete(Optional<String> newest) {
+    Result delete(Optional<String> newest, String why) {
         if (newest.isPresent() && find(newest.get()).isEmpty()) {
             throw new WaitingException(
                     SnapshotReason.SnapshotMissing,
@@ -43,7 +43,7 @@ record ExpiredSnapshot(TargetCluster cluster, String repository, String name, St
         if (!uid.equals(found.get().metadata().get(SnapshotMetadata.UID))) {
             return Result.TakenForAnother;
         }
-        cluster.require(api -> api.deleteSnapshot(repository, name));
+        cluster.deleteSnapshot(repository, name, why);
         return Result.Deleted;
     }
 

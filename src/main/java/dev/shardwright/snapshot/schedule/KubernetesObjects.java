@@ -95,7 +95,7 @@ final class KubernetesObjects implements ScheduleObjects, WorkflowReconciler.Rel
 
     @Override
     public void delete(SnapshotSchedule schedule, HasMetadata object, String why) {
-        api.delete(object);
+        api.delete(object, why);
         writeEvent(schedule, SnapshotReason.Deleted, Names.withKind(object) + ": " + why);
     }
 

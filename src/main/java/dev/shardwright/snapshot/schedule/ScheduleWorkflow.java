@@ -128,7 +128,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
         String name = expired.nameInRepository().orElseThrow();
         ExpiredSnapshot.Result result = new ExpiredSnapshot(
                         cluster(deletion.repository()), repository, name, Origin.uidForDeletion(expired.snapshot()))
-                .delete(deletion.newest());
+                .delete(deletion.newest(), deletion.why());
         if (result == ExpiredSnapshot.Result.TakenForAnother && expired.outcome() != Run.Result.FAILED) {
             objects.expire(
                     expired.snapshot(),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kubernetes.LoggedDecisions;
 import dev.shardwright.recovery.RecoveryPause;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -384,5 +385,14 @@ class RecoveryAttemptTest {
         endsWith("Verified");
         assertThat(paused).containsExactly(true);
         assertThat(world.cluster.transientSettings).isEmpty();
+    }
+
+    @Test
+    void nextAttemptLogsItsChoiceAndWhatItDeletes() {
+        failOnce();
+        assertThat(String.join("\n", LoggedDecisions.of("Restore", () -> endsWith("Verified"))))
+                .containsOnlyOnce("deleted index a: left by a failed attempt")
+                .containsOnlyOnce("deleted data stream events: ")
+                .containsOnlyOnce("best match for spec.restoreFrom");
     }
 }

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.kubernetes.LoggedDecisions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -235,5 +236,14 @@ class RestoreInPlaceTest {
         world.endsWith("IndexConflict");
 
         assertThat(index(OLD).documents).hasSize(21);
+    }
+
+    @Test
+    void snapshotAndOverwrittenIndicesAreLoggedOnce() {
+        overwrite("orders");
+        assertThat(LoggedDecisions.of("Restore", () -> world.endsWith("Verified")))
+                .satisfiesExactly(
+                        line -> assertThat(line).matches("Restore shop/one: chose snapshot .+: the spec names it"),
+                        line -> assertThat(line).contains("overwrites index orders with snapshot", "spec.conflict"));
     }
 }

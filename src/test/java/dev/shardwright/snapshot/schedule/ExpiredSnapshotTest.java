@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.kubernetes.LoggedDecisions;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.workflow.WaitingException;
 import java.util.Map;
@@ -31,24 +32,32 @@ class ExpiredSnapshotTest {
 
     @Test
     void itsOwnSnapshotIsRemoved() {
-        assertThat(old.delete(Optional.of("new"))).isEqualTo(ExpiredSnapshot.Result.Deleted);
+        assertThat(old.delete(Optional.of("new"), "too old")).isEqualTo(ExpiredSnapshot.Result.Deleted);
         assertThat(cluster.snapshots).containsOnlyKeys("new");
-        assertThat(old.delete(Optional.of("new"))).isEqualTo(ExpiredSnapshot.Result.Missing);
+        assertThat(old.delete(Optional.of("new"), "too old")).isEqualTo(ExpiredSnapshot.Result.Missing);
     }
 
     @Test
     void aSnapshotWithAnotherUidIsKept() {
         take("old", "uid-3");
-        assertThat(old.delete(Optional.of("new"))).isEqualTo(ExpiredSnapshot.Result.TakenForAnother);
+        assertThat(old.delete(Optional.of("new"), "too old")).isEqualTo(ExpiredSnapshot.Result.TakenForAnother);
         assertThat(cluster.snapshots).containsOnlyKeys("old", "new");
     }
 
     @Test
     void nothingIsRemovedIfTheNewestSuccessfulSnapshotIsMissing() {
         cluster.snapshots.remove("new");
-        assertThatThrownBy(() -> old.delete(Optional.of("new")))
+        assertThatThrownBy(() -> old.delete(Optional.of("new"), "too old"))
                 .isInstanceOf(WaitingException.class)
                 .hasMessageContainingAll("new", "delete its Snapshot");
         assertThat(cluster.snapshots).containsOnlyKeys("old");
+    }
+
+    @Test
+    void deletionIsLoggedOnce() {
+        Runnable retention = () -> old.delete(Optional.of("new"), "too old");
+        assertThat(LoggedDecisions.of("SnapshotSchedule", retention))
+                .containsExactly("SnapshotSchedule shop/one: deleted snapshot old of repository backups: too old");
+        assertThat(LoggedDecisions.of("SnapshotSchedule", retention)).isEmpty();
     }
 }

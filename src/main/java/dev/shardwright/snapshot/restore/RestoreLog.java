@@ -1,0 +1,57 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.kubernetes.DecisionLog;
+import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
+import java.util.Optional;
+
+/**
+ * The log lines of a Restore. Recoveries, drills and proofs all work through one. Each line follows the write of the status
+ * that ends its step, so it is not repeated.
+ */
+final class RestoreLog {
+    private RestoreLog() {}
+
+    static void choice(Restore restore, SnapshotLocation place, Optional<SnapshotRepository> repository) {
+        String why =
+                switch (restore.purpose()) {
+                    case RECOVERY ->
+                        "it is the best match for spec.restoreFrom"
+                                + note(repository
+                                        .flatMap(RecoveryChoice::in)
+                                        .filter(choice -> place.snapshot().equals(choice.snapshot()))
+                                        .map(RecoveryChoice::message));
+                    case DRILL -> "a drill tests the run that a recovery would take, or else the newest good one";
+                    case PROOF -> "the deletion of an index relies on it, and needs a proof";
+                    case MIGRATION -> "a Migration has taken it";
+                    case USER ->
+                        LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
+                                ? "it is the best match for _latest"
+                                : "the spec names it";
+                };
+        String time = restore.getStatus().snapshotTime();
+        DecisionLog.write(
+                "chose " + describe(place) + (time == null ? "" : " (" + time + ")"),
+                why + note(Optional.ofNullable(restore.getStatus().choice())));
+    }
+
+    static void overwritten(RestoreRecord started) {
+        String with = " with " + describe(started.place());
+        String why = started.recovery().isPresent() ? "the cluster recovers" : "spec.conflict is Overwrite";
+        started.inTheWay().keySet().forEach(index -> DecisionLog.write("overwrites index " + index + with, why));
+        started.coverage()
+                .system()
+                .forEach(index ->
+                        DecisionLog.write("overwrites system index " + index + with, "its feature state is restored"));
+    }
+
+    private static String describe(SnapshotLocation place) {
+        return "snapshot " + place.snapshot() + " of repository " + place.repository();
+    }
+
+    private static String note(Optional<String> text) {
+        return text.map(". "::concat).orElse("");
+    }
+}
