@@ -55,6 +55,8 @@ final class Browser implements AutoCloseable {
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",
+                        // Otherwise keys are dropped until the first frame, which can come after the text.
+                        "--allow-pre-commit-input",
                         "--disable-background-networking",
                         "--hide-scrollbars",
                         "--force-color-profile=srgb",

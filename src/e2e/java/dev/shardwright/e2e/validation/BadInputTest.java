@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.e2e.harness.AuditLog;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -15,6 +16,7 @@ import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Requests;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -49,7 +51,7 @@ class BadInputTest {
     @BeforeAll
     static void runningClusters(TestNamespaces namespaces, Operator operator) {
         operatorUser = operator.awaitReady().user();
-        cluster = namespaces.open("bad-input").apply(GOOD).awaitGreen();
+        cluster = settled(namespaces.open("bad-input").apply(GOOD));
     }
 
     @ParameterizedTest(name = "bad input: {0}")
@@ -77,7 +79,7 @@ class BadInputTest {
     void jump(AuditLog audit) {
         String version = AVAILABLE.major(7);
         ClusterManifest manifest = GOOD.named("old").put("/version", version);
-        Cluster old = cluster.namespace().apply(manifest).awaitGreen();
+        Cluster old = settled(cluster.namespace().apply(manifest));
 
         assertUnchangedUntilFixed(
                 old, manifest, manifest.put("/version", "9.0.0"), List.of(version, "9.0.0", "8.19"), audit);
@@ -177,6 +179,23 @@ class BadInputTest {
         target.await("Stalled", "False", SOON);
         target.awaitGreen();
         assertThat(ObjectVersions.of(target)).isEqualTo(before);
+    }
+
+    /** A new cluster is green before the operator has made the last changes of its bootstrap. */
+    private static Cluster settled(Cluster fresh) {
+        fresh.awaitGreen();
+        String offer = "ConfigMap/" + Names.bootstrap(fresh.name());
+        Waiting.until(
+                "end of the bootstrap",
+                SOON,
+                fresh::progress,
+                () -> !ObjectVersions.of(fresh).objects().containsKey(offer)
+                        && fresh.statefulSets().stream()
+                                .allMatch(set -> PoolStatefulSet.hasFormed(set)
+                                        && set.getMetadata()
+                                                .getGeneration()
+                                                .equals(set.getStatus().getObservedGeneration())));
+        return fresh;
     }
 
     /** Applies the manifest, and returns the error message if the API server rejects it. */
