@@ -11,6 +11,7 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.elasticsearch.selection.NoUserData;
 import dev.shardwright.kubernetes.ShortList;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -120,8 +121,17 @@ final class ConditionMessages {
                 + known.health().unassignedShards() + " unassigned, "
                 + known.health().initializingShards() + " starting)";
         return known.explanation()
-                .map(explanation -> explanation.text() + "; " + missing)
+                .map(explanation -> explanation.text() + ofCopy(explanation.shard()) + "; " + missing)
                 .orElse(missing + ": see GET _cluster/allocation/explain");
+    }
+
+    /** The name of a backing index has the prefix in its middle. */
+    private static String ofCopy(String shard) {
+        boolean isOfDrill = shard.contains(NoUserData.DRILL);
+        return isOfDrill || shard.contains(NoUserData.PROOF)
+                ? "; this index is the copy of a " + (isOfDrill ? "drill" : "proof")
+                        + ", whose Restore deletes it at its end: see kubectl get esrestore"
+                : "";
     }
 
     private static String count(long number, String one, String several) {

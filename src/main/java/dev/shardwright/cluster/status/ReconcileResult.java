@@ -275,9 +275,9 @@ public record ReconcileResult(
         return MasterMajority.doubt(cluster, seen, plan.bootstrap(), now);
     }
 
-    /** The request of a change that has failed, if the plan still needs it. */
+    /** The request of a change that has failed, if the plan still needs it. While polls fail too, it is only a symptom. */
     Optional<ElasticsearchFacts.StepFailure> failedStep() {
-        return FailedStep.current(seen, plan);
+        return seen.elasticsearch().pollFailure().isPresent() ? Optional.empty() : FailedStep.current(seen, plan);
     }
 
     /** What the nodes run otherwise than the spec asks for. A recovery overrides settings on purpose. */

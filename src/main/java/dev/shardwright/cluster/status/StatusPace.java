@@ -79,10 +79,13 @@ public final class StatusPace {
             return Arrays.asList(condition.getType(), condition.getStatus());
         }
 
+        // While masters start, one node says that it has no master, and the next refuses the connection.
+        String reason =
+                ConditionReason.NoMaster.isOf(condition) ? ConditionReason.Unreachable.name() : condition.getReason();
         return Arrays.asList(
                 condition.getType(),
                 condition.getStatus(),
-                condition.getReason(),
+                reason,
                 isStalled ? condition.getMessage() : null);
     }
 

@@ -5,10 +5,12 @@ import static dev.shardwright.cluster.status.Reports.stalled;
 import static dev.shardwright.cluster.status.Reports.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -45,5 +47,18 @@ class ReportedDifferencesTest {
                 scene.observe().elasticsearch().known(), Optional.empty(), Optional.of(failure)));
         assertThat(stalled(scene)).startsWith("True RequestRefused: unknown setting [archived.a]. Remove");
         assertThat(text(Reports.of(scene), "Reconciling")).contains("retrying: unknown setting [archived.a]");
+    }
+
+    @Test
+    void failedStepDoesNotHideWhyTheClusterDoesNotAnswer() {
+        StepFailure step =
+                new StepFailure(new ElasticsearchStep.Drain(Set.of()), "the step failed", NOW, Optional.empty());
+        for (FailureKind kind : List.of(FailureKind.NO_MASTER, FailureKind.UNREACHABLE, FailureKind.TIMED_OUT)) {
+            Scene scene = Scene.running("all 3 master,data")
+                    .changed()
+                    .facts(new ElasticsearchFacts(
+                            Optional.empty(), Fixtures.failedPoll(kind).pollFailure(), Optional.of(step)));
+            assertThat(text(Reports.of(scene), "Reconciling")).startsWith("True").doesNotContain("the step failed");
+        }
     }
 }

@@ -49,6 +49,19 @@ class ShardFindingsTest {
         assertThat(ShardFindings.recoversPrimaries(Reports.of(scene))).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "shardwright-drill-1a-logs, the copy of a drill",
+        ".ds-shardwright-drill-1a-logs-000001, the copy of a drill",
+        "shardwright-proof-1a, the copy of a proof",
+        "logs, error; primary shards are missing"
+    })
+    void redCopyOfATestIsExplainedAtOnce(String index, String words) {
+        var why = new AllocationExplanation(index + "[0]", "no", "", Map.of("restore_in_progress", "failed"), "error");
+        assertThat(Reports.text(Reports.of(scene(Status.RED, why, index + "/0: -")), "Ready"))
+                .contains("HealthRed", words);
+    }
+
     @Test
     void refusalMustLastAMoment() {
         assertThat(stalled(red(NO_COPY, Map.of(), Optional.empty(), 5))).startsWith("False");

@@ -3,8 +3,12 @@ package dev.shardwright.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.elasticsearch.answer.FailureKind;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -23,5 +27,17 @@ class StatusPaceTest {
         assertThat(IntStream.rangeClosed(1, 6).mapToObj(StatusPace::pause).map(Duration::toSeconds))
                 .containsExactly(5L, 10L, 20L, 40L, 60L, 60L);
         assertThat(StatusPace.pause(Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(60));
+    }
+
+    @Test
+    void pollsThatAlternateWhileMastersStartAreSmallChanges() {
+        assertThat(afterPoll(FailureKind.NO_MASTER))
+                .isEqualTo(afterPoll(FailureKind.UNREACHABLE))
+                .isNotEqualTo(afterPoll(FailureKind.TLS));
+    }
+
+    private static List<?> afterPoll(FailureKind failure) {
+        Scene scene = Scene.running("master 3 master", "data 2 data").facts(Fixtures.failedPoll(failure));
+        return StatusPace.significant(StatusReport.of(Reports.of(scene)));
     }
 }
