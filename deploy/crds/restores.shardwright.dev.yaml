@@ -342,7 +342,7 @@ spec:
                 verification:
                   default: Counts
                   description: "Counts (default): the documents of each index are\
-                    \ counted and compared with the numbers recorded for the Snapshot,\
+                    \ counted and compared with the counts recorded for the Snapshot,\
                     \ or with those of compareWith. CountsAndSamples: the content\
                     \ of the recorded sample documents is compared too. None: no comparison;\
                     \ the reason of Succeeded is NotVerified."
@@ -554,12 +554,12 @@ spec:
                       items:
                         properties:
                           expected:
-                            description: "Expected number of documents: one number,\
-                              \ or the lowest and the highest."
+                            description: "Expected document count: one value, or the\
+                              \ lowest and the highest."
                             type: string
                           found:
-                            description: Actual number of documents. Absent if the
-                              index is missing.
+                            description: Actual document count. Absent if the index
+                              is missing.
                             type: integer
                           index:
                             description: Name of the index after the restore.
@@ -581,12 +581,12 @@ spec:
                       items:
                         properties:
                           expected:
-                            description: "Expected number of documents: one number,\
-                              \ or the lowest and the highest."
+                            description: "Expected document count: one value, or the\
+                              \ lowest and the highest."
                             type: string
                           found:
-                            description: Actual number of documents. Absent if the
-                              index is missing.
+                            description: Actual document count. Absent if the index
+                              is missing.
                             type: integer
                           index:
                             description: Name of the index after the restore.

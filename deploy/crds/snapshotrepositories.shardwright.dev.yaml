@@ -682,7 +682,7 @@ spec:
                         type: string
                       type: array
                     counted:
-                      description: Whether it carries the numbers of its documents.
+                      description: Whether it has document counts.
                       type: boolean
                     failedAttempts:
                       description: How many Restores of the recovery had failed when

@@ -43,7 +43,8 @@ public enum ConnectionReason implements ExplainedReason {
     Refused(
             Later,
             "Elasticsearch refuses a request",
-            "see its reason in the message. If the status is Unknown, the operator tries again");
+            "see its reason in the message. For an error of a repository, check that the nodes reach its storage."
+                    + " If the status is Unknown, the operator tries again");
 
     private static final Set<ConnectionReason> FAILED_REQUESTS = EnumSet.of(
             Unreachable, CertificateNotTrusted, Unauthorized, Overloaded, NoMaster, UnexpectedAnswer, Refused);

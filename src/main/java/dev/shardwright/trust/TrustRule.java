@@ -101,10 +101,15 @@ public record TrustRule(Level level, String why) {
         if (!doubt.awaitsReading()) {
             return snapshots + " before " + doubt.readSnapshot() + " are in doubt, because " + evidence;
         }
-        return snapshots + " are in doubt, because " + evidence
-                + ". New snapshots use the same files, and do not repair this."
-                + " To fix: remove the cause, such as an expiry rule of the bucket. Then create a SnapshotRepository with a"
-                + " new path, and use it in the schedule and then in restoreFrom. Or put the files back, and let a drill read all indices"
+        String advice = repository.getSpec().readOnly()
+                ? ". This repository is read-only: keep it as long as you may need what can still be read."
+                        + " To end the doubt,"
+                : ". New snapshots use the same files, and do not repair this."
+                        + " To fix: remove the cause, such as an expiry rule of the bucket. Then create a SnapshotRepository with a"
+                        + " new path, and use it in the schedule and then in restoreFrom. After that move, set readOnly: true"
+                        + " in this one. Or";
+        return snapshots + " are in doubt, because " + evidence + advice
+                + " put the files back, and let a drill read all indices"
                 + (doubt.allIndices() ? "" : ", also " + ShortText.of(ShortList.of(doubt.indices(), 5), 1400))
                 + " (docs/damaged-backups.md)";
     }

@@ -3,6 +3,8 @@ package dev.shardwright.api;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotReason.Of;
 import dev.shardwright.api.user.UserReason;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,7 +32,12 @@ final class PluginAdvice {
                         rows("Kibana", KibanaReason.values()),
                         rows("ElasticUser", UserReason.values()),
                         rows("IndexLifecycle", LifecycleReason.values()),
-                        rows("ClusterContent", ContentReason.values()))
+                        rows("ClusterContent", ContentReason.values()),
+                        rows("SnapshotRepository", Of.Repository),
+                        rows("SnapshotSchedule", Of.Schedule, Of.Protected),
+                        rows("Snapshot", Of.Snapshot, Of.Expired),
+                        rows("Restore", Of.Restore),
+                        rows("Migration", Of.Migration, Of.SourceWritable))
                 .flatMap(rows -> rows);
         return Stream.concat(clusters, others).collect(Collectors.joining());
     }
@@ -42,6 +49,21 @@ final class PluginAdvice {
                 .filter(reason -> Set.of("True", "False", "Unknown").contains(reason.status()))
                 .forEach(reason -> byName.putIfAbsent(reason.name(), reason));
         return byName.values().stream().map(reason -> row(kind, reason, reason.help()));
+    }
+
+    /** The same for the kinds that share their reasons. */
+    private static Stream<String> rows(String kind, Of... conditions) {
+        Map<String, String> byName = new LinkedHashMap<>();
+        for (SnapshotReason reason : SnapshotReason.values()) {
+            Arrays.stream(conditions)
+                    .flatMap(condition -> reason.text(condition).stream())
+                    .filter(text -> !text.help().isBlank())
+                    .forEach(text -> byName.putIfAbsent(reason.name(), row(kind, reason, text.help())));
+        }
+        for (ConnectionReason reason : ConnectionReason.values()) {
+            byName.putIfAbsent(reason.name(), row(kind, reason, reason.help()));
+        }
+        return byName.values().stream();
     }
 
     private static String row(String condition, Reason reason, String help) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.kibana.plan.SnapshotWait;
 import dev.shardwright.trust.DoubtRule.Damage;
 import dev.shardwright.trust.DoubtRule.Reading;
@@ -145,5 +146,14 @@ class TrustRuleTest {
                     .asString()
                     .contains("are in doubt");
         }
+    }
+
+    @Test
+    void adviceToMoveEndsWithItsLastStep() {
+        SnapshotRepository repository = repository(doubt);
+        assertThat(TrustRule.describe(doubt, repository)).containsSubsequence("new path", "readOnly: true");
+
+        repository.setSpec(Serialization.unmarshal("readOnly: true", SnapshotRepositorySpec.class));
+        assertThat(TrustRule.describe(doubt, repository)).contains("404", "keep it").doesNotContain("new path");
     }
 }

@@ -9,10 +9,10 @@ public record Mismatch(
         @JsonPropertyDescription("Name of the index after the restore.")
         String index,
 
-        @JsonPropertyDescription("Expected number of documents: one number, or the lowest and the highest.")
+        @JsonPropertyDescription("Expected document count: one value, or the lowest and the highest.")
         String expected,
 
-        @JsonPropertyDescription("Actual number of documents. Absent if the index is missing.")
+        @JsonPropertyDescription("Actual document count. Absent if the index is missing.")
         Long found,
 
         @JsonPropertyDescription("What else is wrong, for example a document that differs.")

@@ -34,7 +34,7 @@ public record RecoveryChoice(
 
         @JsonPropertyDescription("Its features.") List<String> featureStates,
 
-        @JsonPropertyDescription("Whether it carries the numbers of its documents.")
+        @JsonPropertyDescription("Whether it has document counts.")
         Boolean counted,
 
         @JsonPropertyDescription("No longer set. The result of the Restore names what it has left out.")

@@ -126,7 +126,7 @@ public record RestoreSpec(
 
         @Default("Counts")
         @JsonPropertyDescription(
-                "Counts (default): the documents of each index are counted and compared with the numbers recorded"
+                "Counts (default): the documents of each index are counted and compared with the counts recorded"
                         + " for the Snapshot, or with those of compareWith. CountsAndSamples: the content of the"
                         + " recorded sample documents is compared too. None: no comparison; the reason of"
                         + " Succeeded is NotVerified.")

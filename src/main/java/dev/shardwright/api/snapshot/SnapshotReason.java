@@ -27,11 +27,11 @@ public enum SnapshotReason implements Reason {
     Verified(
             Never,
             row(Repository, "True", "every node can use the repository"),
-            row(Restore, "True", "the documents were counted, and their number is as expected"),
+            row(Restore, "True", "the documents were counted, and the counts are as expected"),
             row(
                     Migration,
                     "True",
-                    "there is no cutover: the documents are on the target, and their number is as expected")),
+                    "there is no cutover: the documents are on the target, and their counts are as expected")),
     AlreadyRestored(
             Never,
             row(
@@ -311,7 +311,11 @@ public enum SnapshotReason implements Reason {
                     "a run waits for the repository, or its snapshots may be gone",
                     "see the SnapshotRepository"),
             row(Snapshot, "Unknown", "the SnapshotRepository is not ready", "see the SnapshotRepository"),
-            row(Restore, "Unknown", "the SnapshotRepository is not ready", "see the SnapshotRepository"),
+            row(
+                    Restore,
+                    "Unknown",
+                    "the SnapshotRepository is not ready",
+                    "see the SnapshotRepository, and check its storage. The Restore continues when it is ready"),
             row(
                     Migration,
                     "Unknown",
@@ -536,7 +540,7 @@ public enum SnapshotReason implements Reason {
             Restore,
             "False",
             "the number of documents of an index is not as expected",
-            "the message has both numbers. `status.verification` has the first 20 differences, and a ConfigMap has"
+            "the message has both counts. `status.verification` has the first 20 differences, and a ConfigMap has"
                     + " all"),
     DocumentMismatch(
             AtOnce,

@@ -73,8 +73,8 @@ record Succession(SnapshotRepository repository, String uuid, Optional<String> h
     static String unknownWriter(List<String> unreadable) {
         return "it is not known which cluster has written here last, because these snapshots cannot be read: "
                 + ShortText.of(ShortList.of(unreadable, 3), 500)
-                + ". Put their files back, or use another path. If no other cluster writes here, you can also set"
-                + " allowSecondWriter: true, and delete them, which loses what no other snapshot has";
+                + ". Put their files back, or set readOnly: true here, and take new snapshots in a"
+                + " SnapshotRepository with another path";
     }
 
     static String refusal(SnapshotRepository repository, EarlierSnapshots earlier) {

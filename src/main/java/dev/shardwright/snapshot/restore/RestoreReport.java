@@ -232,7 +232,7 @@ final class RestoreReport {
                     "restored " + record.targets().size()
                             + " indices. The documents were not compared, because "
                             + (RestorePolicy.of(resource).isAttempt()
-                                    ? "the snapshot does not carry their numbers"
+                                    ? "the snapshot has no document counts"
                                     : "spec.verification is None")
                             + remarks(record, expected));
         }

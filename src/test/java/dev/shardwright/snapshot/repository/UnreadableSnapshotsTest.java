@@ -55,7 +55,9 @@ class UnreadableSnapshotsTest {
         assertThat(lost.choice("").snapshot()).isNull();
 
         afterTheRecovery();
-        assertThat(lost.world.ready().getMessage()).contains("which cluster has written here last");
+        assertThat(lost.world.ready().getMessage())
+                .contains("which cluster has written here last", "another path")
+                .doesNotContain("allowSecondWriter");
         assertThat(lost.world.registered.get("backups").settings()).containsKey("readonly");
     }
 
