@@ -15,22 +15,12 @@ final class RestoreLog {
     private RestoreLog() {}
 
     static void choice(Restore restore, SnapshotLocation place, Optional<SnapshotRepository> repository) {
-        String why =
-                switch (restore.purpose()) {
-                    case RECOVERY ->
-                        "it is the best match for spec.restoreFrom"
-                                + note(repository
-                                        .flatMap(RecoveryChoice::in)
-                                        .filter(choice -> place.snapshot().equals(choice.snapshot()))
-                                        .map(RecoveryChoice::message));
-                    case DRILL -> "a drill tests the run that a recovery would take, or else the newest good one";
-                    case PROOF -> "the deletion of an index relies on it, and needs a proof";
-                    case MIGRATION -> "a Migration has taken it";
-                    case USER ->
-                        LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
-                                ? "it is the best match for _latest"
-                                : "the spec names it";
-                };
+        Optional<String> ofRecovery = repository
+                .filter(any -> RestorePolicy.of(restore).isAttempt())
+                .flatMap(RecoveryChoice::in)
+                .filter(choice -> place.snapshot().equals(choice.snapshot()))
+                .map(RecoveryChoice::message);
+        String why = RestorePolicy.whyThisSnapshot(restore) + note(ofRecovery);
         String time = restore.getStatus().snapshotTime();
         DecisionLog.write(
                 "chose " + describe(place) + (time == null ? "" : " (" + time + ")"),

@@ -24,6 +24,19 @@ sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolic
         };
     }
 
+    static String whyThisSnapshot(Restore restore) {
+        return switch (restore.purpose()) {
+            case RECOVERY -> "it is the best match for spec.restoreFrom";
+            case DRILL -> "a drill tests the run that a recovery would take, or else the newest good one";
+            case PROOF -> "the deletion of an index relies on it, and needs a proof";
+            case MIGRATION -> "a Migration has taken it";
+            case USER ->
+                LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())
+                        ? "it is the best match for _latest"
+                        : "the spec names it";
+        };
+    }
+
     /** Checks whether the restore can start, and plans its record. It is repeated until that is in the status. */
     RestoreRun.Checked prepare(RestoreRun at);
 
