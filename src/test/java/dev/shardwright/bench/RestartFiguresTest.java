@@ -1,0 +1,44 @@
+package dev.shardwright.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.bench.RestartFigures.Run;
+import dev.shardwright.e2e.application.Style;
+import dev.shardwright.e2e.application.Tally;
+import dev.shardwright.e2e.application.Tally.Count;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RestartFiguresTest {
+    private static final List<Line> OURS = RestartFigures.ours(run(10, 7, 1), 10);
+    private static final List<Line> BOTH =
+            Stream.concat(OURS.stream(), RestartFigures.ofEck(run(6, 4, 2)).stream()).toList();
+
+    private static Run run(int restarts, int wrongIfPlain, int wrongIfAdvised) {
+        return new Run(
+                restarts,
+                List.of(
+                        new Tally(Style.Plain, Map.of(Count.WrongSearches, wrongIfPlain)),
+                        new Tally(Style.Advised, Map.of(Count.WrongSearches, wrongIfAdvised, Count.Retries, 3))));
+    }
+
+    @Test
+    void onlyOurFaultsWithTheAdviceMissAGoal() {
+        assertThat(BOTH)
+                .filteredOn(line -> Boolean.FALSE.equals(line.met()))
+                .extracting(Line::what)
+                .containsExactly("with the advice: wrong results with status 200");
+    }
+
+    @Test
+    void eckHasColumnsOnlyIfItWasMeasured() {
+        assertThat(table(OURS)).contains("status 200 | 7 | 1 |\n").doesNotContain("ECK");
+        assertThat(table(BOTH)).contains("status 200 | 7 | 1 | 4 | 2 |\n", "restarts | 10 | 10 | 6 | 6 |\n");
+    }
+
+    private static String table(List<Line> lines) {
+        return RestartFigures.table(new Report.Part("restarts", "title", "2026-01-01", "machine", 1L, lines));
+    }
+}
