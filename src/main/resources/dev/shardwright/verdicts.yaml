@@ -37,8 +37,9 @@ rules:
       - {is: [removed], if: oldSelf.dryRun}
       - {of: IndexLifecycle, if: self.paused}
       - {field: update.check}
-      - {field: paused, is: [raised]}
 
+  - notJudged: the operator then repairs nothing, and renews no certificate
+    edits: [{field: paused, if: self.paused}]
   - notJudged: clients may need other settings
     edits:
       - {field: http.tls.disabled, is: [raised, lowered]}

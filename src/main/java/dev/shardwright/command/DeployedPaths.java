@@ -34,6 +34,15 @@ final class DeployedPaths {
         return paths.keySet().stream().anyMatch(path -> matches(path, folder));
     }
 
+    /** Whether a path is this folder, or one above it. */
+    boolean reaches(Path folder) {
+        boolean hasRoot = paths.keySet().stream().anyMatch(path -> path.matches("[./]*"));
+        return hasRoot
+                || Stream.iterate(folder, Objects::nonNull, Path::getParent)
+                        .filter(above -> above.getNameCount() > 0)
+                        .anyMatch(this::has);
+    }
+
     /** Adds the moves within one environment to the reports of the resources that move, or name what moves. */
     List<ResourceReport> addTo(List<ResourceReport> reports, List<Source> old, List<Source> next) {
         List<Copy> before = copies(old);
@@ -41,13 +50,19 @@ final class DeployedPaths {
                 .collect(Collectors.groupingBy(copy -> copy.object().id(), Collectors.toCollection(ArrayList::new)));
         Map<ResourceId, ResourceReport> result = new LinkedHashMap<>();
         reports.forEach(report -> result.put(report.id(), report));
-        List<Manifest> ours = before.stream().map(Copy::object).filter(Manifest::isOurs).distinct().toList();
+        List<Manifest> ours = before.stream()
+                .map(Copy::object)
+                .filter(Manifest::isOurs)
+                .distinct()
+                .toList();
         for (Copy copy : before) {
             ResourceId id = copy.object().id();
             if (!after.containsKey(id)) {
                 continue;
             }
-            Optional<Copy> successor = after.get(id).stream().filter(other -> stays(copy, other.source(), before)).findFirst();
+            Optional<Copy> successor = after.get(id).stream()
+                    .filter(other -> stays(copy, other.source(), before))
+                    .findFirst();
             if (successor.isPresent()) {
                 after.get(id).remove(successor.get());
                 continue;
@@ -63,7 +78,9 @@ final class DeployedPaths {
 
     private boolean stays(Copy copy, Source to, List<Copy> before) {
         Source from = copy.source();
-        if (from.origin() == Source.Origin.NAMED || to.origin() == Source.Origin.NAMED || from.folder().equals(to.folder())) {
+        if (from.origin() == Source.Origin.NAMED
+                || to.origin() == Source.Origin.NAMED
+                || from.folder().equals(to.folder())) {
             return true;
         }
         if (!place(from).equals(place(to))) {
@@ -76,8 +93,10 @@ final class DeployedPaths {
         // What deploys the folders need not be in the files. That of another cluster can be for another Kubernetes.
         boolean joinsCluster = isCluster(copy)
                 && !has(place(to))
-                && before.stream().anyMatch(other -> isCluster(other) && to.folder().startsWith(other.source().folder())
-                        && !from.folder().startsWith(other.source().folder()));
+                && before.stream()
+                        .anyMatch(other -> isCluster(other)
+                                && to.folder().startsWith(other.source().folder())
+                                && !from.folder().startsWith(other.source().folder()));
         return from.origin() == Source.Origin.FILE && to.origin() == Source.Origin.FILE && !joinsCluster;
     }
 
@@ -93,12 +112,16 @@ final class DeployedPaths {
 
     /** The root of the repository is not known, so the ends are compared. A pattern or a template fits each name. */
     private static boolean matches(String path, Path folder) {
-        List<String> names = Stream.of(path.split("/", -1)).filter(name -> !name.matches("[.]?")).toList().reversed();
+        List<String> names = Stream.of(path.split("/", -1))
+                .filter(name -> !name.matches("[.]?"))
+                .toList()
+                .reversed();
         int count = folder.getNameCount();
         return !names.isEmpty()
                 && IntStream.range(0, Math.min(names.size(), count))
                         .allMatch(i -> names.get(i).matches(".*[*{].*")
-                                || names.get(i).equals(folder.getName(count - 1 - i).toString()));
+                                || names.get(i)
+                                        .equals(folder.getName(count - 1 - i).toString()));
     }
 
     private static boolean isCluster(Copy copy) {
@@ -107,7 +130,8 @@ final class DeployedPaths {
 
     private List<Copy> copies(List<Source> sources) {
         return sources.stream()
-                .flatMap(source -> Manifest.allIn(source.documents(), namespace).stream().map(object -> new Copy(object, source)))
+                .flatMap(source ->
+                        Manifest.allIn(source.documents(), namespace).stream().map(object -> new Copy(object, source)))
                 .toList();
     }
 }

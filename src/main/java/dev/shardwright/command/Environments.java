@@ -71,7 +71,9 @@ final class Environments {
     }
 
     List<Source> sources(List<String> environment, List<Source> side) {
-        return side.stream().filter(source -> environment.containsAll(of(source))).toList();
+        return side.stream()
+                .filter(source -> environment.containsAll(of(source)))
+                .toList();
     }
 
     private Stream<ResourceId> ours(Source source) {

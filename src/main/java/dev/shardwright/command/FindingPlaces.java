@@ -5,7 +5,6 @@ import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
-import dev.shardwright.preview.ResourceReportBuilder;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,7 @@ final class FindingPlaces {
         if (manifest == null) {
             return report;
         }
-        return ResourceReportBuilder.builder(report)
+        return report.with()
                 .problems(located(report.problems(), manifest))
                 .warnings(located(report.warnings(), manifest))
                 .build();

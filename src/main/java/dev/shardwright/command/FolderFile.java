@@ -33,7 +33,8 @@ record FolderFile(Path path, Optional<Path> behind) {
         if (!Files.isDirectory(path)
                 || !Files.isReadable(path)
                 || path.endsWith(".git")
-                || (Files.isSymbolicLink(path) && (top.startsWith(path.toRealPath()) || !followed.add(path.toRealPath())))) {
+                || (Files.isSymbolicLink(path)
+                        && (top.startsWith(path.toRealPath()) || !followed.add(path.toRealPath())))) {
             found.add(this);
             return;
         }
@@ -41,7 +42,8 @@ record FolderFile(Path path, Optional<Path> behind) {
             for (Path child : children.sorted().toList()) {
                 boolean hides = child.getFileName().toString().startsWith(".")
                         || (Files.isSymbolicLink(child) && Files.isDirectory(child));
-                new FolderFile(child, behind.isEmpty() && hides ? Optional.of(child) : behind).walk(top, followed, found);
+                new FolderFile(child, behind.isEmpty() && hides ? Optional.of(child) : behind)
+                        .walk(top, followed, found);
             }
         }
     }
@@ -55,7 +57,9 @@ record FolderFile(Path path, Optional<Path> behind) {
     }
 
     boolean canHoldManifests(String content) {
-        return !Files.isRegularFile(path) || isNamed(SOURCE) || OBJECT.matcher(content).find();
+        return !Files.isRegularFile(path)
+                || isNamed(SOURCE)
+                || OBJECT.matcher(content).find();
     }
 
     /** Its bytes as text, or the target of a link to no file; empty if it is too large or cannot be read. */

@@ -41,7 +41,8 @@ final class Kustomizations {
     /** The other folders that can be built, except for parts of one above them. */
     List<Path> bases() {
         return folders.stream()
-                .filter(folder -> !overlays.contains(folder) && !of(folder).isComponent && !surrounds(folder.getParent()))
+                .filter(folder ->
+                        !overlays.contains(folder) && !of(folder).isComponent && !surrounds(folder.getParent()))
                 .toList();
     }
 
@@ -49,7 +50,9 @@ final class Kustomizations {
     List<Path> partsOf(Path overlay) {
         List<Path> parts = new ArrayList<>(List.of(overlay));
         for (int i = 0; i < parts.size(); i++) {
-            parts.addAll(of(parts.get(i)).parts.stream().filter(part -> !parts.contains(part)).toList());
+            parts.addAll(of(parts.get(i)).parts.stream()
+                    .filter(part -> !parts.contains(part))
+                    .toList());
         }
         return parts;
     }
@@ -57,7 +60,8 @@ final class Kustomizations {
     /** Why the build of an overlay may fetch something. */
     Optional<String> remotePartOf(Path overlay) {
         return partsOf(overlay).stream()
-                .flatMap(part -> of(part).remote.stream().map(why -> "the kustomization in " + PreviewInput.shown(part) + " has " + why))
+                .flatMap(part -> of(part).remote.stream()
+                        .map(why -> "the kustomization in " + PreviewInput.shown(part) + " has " + why))
                 .findFirst();
     }
 
@@ -70,7 +74,8 @@ final class Kustomizations {
     }
 
     private boolean isIncluded(Path folder) {
-        return folders.stream().anyMatch(other -> !other.equals(folder) && of(other).parts.contains(folder));
+        return folders.stream()
+                .anyMatch(other -> !other.equals(folder) && of(other).parts.contains(folder));
     }
 
     private boolean hasBase(Path folder) {

@@ -96,7 +96,8 @@ final class ManifestFiles {
     }
 
     static InvalidInputException withoutManifests(String directory) {
-        return new InvalidInputException("the directory " + directory + " has no file that ends with .yaml, .yml or .json");
+        return new InvalidInputException(
+                "the directory " + directory + " has no file that ends with .yaml, .yml or .json");
     }
 
     private List<String> manifestsIn(String directory) {

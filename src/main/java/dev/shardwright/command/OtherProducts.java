@@ -52,7 +52,8 @@ record OtherProducts(List<JsonNode> documents, TextFile rest) {
             json.path("data").properties().stream()
                     .filter(entry -> entry.getValue().asText().length() > LARGE)
                     .filter(entry -> !entry.getValue().asText().contains("-----BEGIN"))
-                    .forEach(entry -> entry.setValue(json.textNode(Manifest.digest(entry.getValue().asText()))));
+                    .forEach(entry -> entry.setValue(
+                            json.textNode(Manifest.digest(entry.getValue().asText()))));
         }
         if (NEEDED_WHOLE.matcher(object.id().kind()).matches()
                 || Deployers.isOne(object)

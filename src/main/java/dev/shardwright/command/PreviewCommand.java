@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.capacity.InvalidInputException;
 import dev.shardwright.command.Environments.Source;
-import dev.shardwright.kibana.plan.VersionRule.ClusterState.Unknown;
 import dev.shardwright.preview.Baseline;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Preview;
 import dev.shardwright.preview.PreviewFailedException;
 import dev.shardwright.preview.ResourceReport;
-import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.check.Previewer;
 import dev.shardwright.preview.files.OldFiles;
 import dev.shardwright.preview.live.LiveCluster;
@@ -143,7 +141,8 @@ final class PreviewCommand implements Callable<Integer> {
     }
 
     private PreviewInput read(List<String> side, boolean isOld) {
-        return new PreviewInput(side, terminal.in(), isOld, new PreviewInput.Options(!against.isEmpty(), kubectl, refusesRemote));
+        return new PreviewInput(
+                side, terminal.in(), isOld, new PreviewInput.Options(!against.isEmpty(), kubectl, refusesRemote));
     }
 
     private boolean usesCluster() {
@@ -151,16 +150,12 @@ final class PreviewCommand implements Callable<Integer> {
     }
 
     private Preview preview(PreviewInput input) {
-        Optional<PreviewInput> old = against.isEmpty()
-                ? Optional.empty()
-                : Optional.of(read(against, true));
+        Optional<PreviewInput> old = against.isEmpty() ? Optional.empty() : Optional.of(read(against, true));
         List<ResourceReport> reports = usesCluster() ? withCluster(input) : withFiles(input, old);
         List<String> skipped = new ArrayList<>(UnreadInput.of(input, old));
         old.ifPresent(side -> skipped.addAll(changedBases(input, side)));
         // A wrong path must not look like a change that is safe.
-        if (reports.isEmpty()
-                && !(usesCluster()
-                        && input.manifests("").stream().anyMatch(Manifest::isSecret))) {
+        if (reports.isEmpty() && !(usesCluster() && input.manifests("").stream().anyMatch(Manifest::isSecret))) {
             throw new InvalidInputException(
                     input.skipped.isEmpty()
                             ? "no resource of Shardwright is in "
@@ -170,12 +165,15 @@ final class PreviewCommand implements Callable<Integer> {
         return new Preview(
                 usesCluster() || old.isPresent(),
                 reports,
-                Stream.concat(UnreadInput.paths(input).stream(), Stream.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER)).toList(),
+                Stream.concat(
+                                UnreadInput.paths(input).stream(),
+                                Stream.of(usesCluster() ? WITH_CLUSTER : WITHOUT_CLUSTER))
+                        .toList(),
                 skipped);
     }
 
     private List<ResourceReport> withCluster(PreviewInput input) {
-        try (Baseline cluster = LiveCluster.connect(
+        try (LiveCluster cluster = LiveCluster.connect(
                 Optional.ofNullable(kubeconfig.file),
                 Optional.ofNullable(kubeconfig.context),
                 Optional.ofNullable(namespace))) {
@@ -197,7 +195,7 @@ final class PreviewCommand implements Callable<Integer> {
             List<Source> before = environments.sources(environment, earlier);
             List<Source> after = environments.sources(environment, input.sources);
             paths.addTo(compared(input, before, after), before, after)
-                    .forEach(report -> all.add(ResourceReportBuilder.builder(report)
+                    .forEach(report -> all.add(report.with()
                             .environment(String.join("/", environment))
                             .build()));
         }
@@ -212,7 +210,9 @@ final class PreviewCommand implements Callable<Integer> {
             if (base.folder().toString().matches("(.*\\W)?_?bases?(\\W.*)?") && !paths.has(base.folder())) {
                 continue;
             }
-            List<Source> next = input.bases.stream().filter(other -> other.folder().equals(base.folder())).toList();
+            List<Source> next = input.bases.stream()
+                    .filter(other -> other.folder().equals(base.folder()))
+                    .toList();
             Preview alone = new Preview(true, compared(input, List.of(base), next), List.of(), List.of());
             // A base that is not valid without its overlays is not deployed.
             if (alone.result() == Preview.Result.Disruptive || alone.result() == Preview.Result.Unknown) {
@@ -226,8 +226,8 @@ final class PreviewCommand implements Callable<Integer> {
     private List<ResourceReport> compared(PreviewInput input, List<Source> before, List<Source> after) {
         String assumed = Objects.requireNonNullElse(namespace, "");
         OldFiles baseline = against.isEmpty()
-                ? OldFiles.none(assumed, Instant.now())
-                : OldFiles.of(Source.manifests(before, assumed), assumed, Instant.now());
+                ? OldFiles.none(Instant.now())
+                : OldFiles.of(Source.manifests(before, assumed), Instant.now());
         return reports(input, Source.manifests(after, assumed), baseline);
     }
 

@@ -48,6 +48,9 @@ final class PreviewInput {
     /** All paths that were not read, also those that cannot matter. */
     final Set<Path> unread = new TreeSet<>();
 
+    /** The paths that have resources of ours, or are part of a build with some. */
+    final Set<Path> withOurs = new TreeSet<>();
+
     private final boolean isOld;
     private final Options options;
 
@@ -74,7 +77,9 @@ final class PreviewInput {
     /** A base that is an overlay on the other side is deployed itself. */
     void addBasesDeployedIn(PreviewInput other) {
         List<Source> deployed = bases.stream()
-                .filter(base -> other.sources.stream().anyMatch(source -> source.origin() == Origin.BUILD && source.folder().equals(base.folder())))
+                .filter(base -> other.sources.stream()
+                        .anyMatch(source -> source.origin() == Origin.BUILD
+                                && source.folder().equals(base.folder())))
                 .toList();
         sources.addAll(deployed);
         bases.removeAll(deployed);
@@ -105,12 +110,17 @@ final class PreviewInput {
             all = FolderFile.below(top);
             charts = foldersWith(List.of("Chart.yaml"), all.stream());
             kustomizations = new Kustomizations(foldersWith(
-                    Kustomization.FILES, all.stream().filter(file -> file.behind().isEmpty() && chartOf(file).isEmpty())));
+                    Kustomization.FILES,
+                    all.stream()
+                            .filter(file ->
+                                    file.behind().isEmpty() && chartOf(file).isEmpty())));
         }
 
         void read() {
             // With an old directory, an empty one means that all its resources are deleted.
-            if (!options.compares() && kustomizations.overlays().isEmpty() && all.stream().noneMatch(FolderFile::isManifest)) {
+            if (!options.compares()
+                    && kustomizations.overlays().isEmpty()
+                    && all.stream().noneMatch(FolderFile::isManifest)) {
                 throw ManifestFiles.withoutManifests(shown(top));
             }
             for (Path overlay : kustomizations.overlays()) {
@@ -155,7 +165,9 @@ final class PreviewInput {
             } else if (content.isEmpty()
                     || (file.isManifest() && MAY_MATTER.matcher(text).find())
                     || (options.compares() && file.canHoldManifests(text))) {
-                String why = file.isManifest() ? ": no kustomization names it" : " is a link, hidden, or no file of YAML or JSON";
+                String why = file.isManifest()
+                        ? ": no kustomization names it"
+                        : " is a link, hidden, or no file of YAML or JSON";
                 skip(shown(named) + why + ". If it is applied, preview it by its name", path, text, content.isEmpty());
             }
         }
@@ -175,9 +187,11 @@ final class PreviewInput {
         private void notBuilt(Path overlay) {
             String why = shown(overlay) + " was not built: "
                     + refusal(overlay)
-                            .map(what -> "--no-remote is set, and " + what + ". Use local files, or build it yourself and preview the output")
-                            .orElse("its kustomization has a mistake, or there is neither kustomize nor kubectl. To see which, run kustomize build "
-                                    + shown(overlay) + ". You can also preview what that prints");
+                            .map(what -> "--no-remote is set, and " + what
+                                    + ". Use local files, or build it yourself and preview the output")
+                            .orElse(
+                                    "its kustomization has a mistake, or there is neither kustomize nor kubectl. To see which, run kustomize build "
+                                            + shown(overlay) + ". You can also preview what that prints");
             String text = textOf(overlay);
             if (text.contains(Kinds.API_VERSION) && !isOld) {
                 throw new InvalidInputException(why);
@@ -197,6 +211,10 @@ final class PreviewInput {
         }
 
         private Source source(Origin origin, Path folder, List<JsonNode> documents) {
+            if (Manifest.allIn(documents, "").stream().anyMatch(Manifest::isOurs)) {
+                withOurs.add(top);
+                kustomizations.partsOf(folder).forEach(part -> withOurs.add(base.relativize(part)));
+            }
             return new Source(origin, top, base.relativize(top), base.relativize(folder), documents);
         }
     }
@@ -214,7 +232,8 @@ final class PreviewInput {
         OtherProducts others = OtherProducts.in(file);
         files.count(new TextFile(file.name(), others.rest().text().replaceAll("\n+", "\n")));
         try {
-            return Stream.concat(others.documents().stream(), files.parse(others.rest()).stream()).toList();
+            return Stream.concat(others.documents().stream(), files.parse(others.rest()).stream())
+                    .toList();
         } catch (InvalidInputException e) {
             boolean isOurs = isNamed || file.text().contains(Kinds.API_VERSION);
             if (isOurs && !isOld) {

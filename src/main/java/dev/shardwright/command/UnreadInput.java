@@ -3,9 +3,11 @@ package dev.shardwright.command;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.files.Deployers;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Names the input of a preview that can matter, and that was not read or understood. */
@@ -25,10 +27,10 @@ final class UnreadInput {
                         + ". Fill them first, on both sides, for example with flux envsubst --strict");
             }
         }
-        List<Manifest> before =
-                old.map(side -> side.manifests("")).orElse(List.of());
+        List<Manifest> before = old.map(side -> side.manifests("")).orElse(List.of());
         old.ifPresent(side -> {
             lines.addAll(onlyIn(side.skipped, next.skipped));
+            lines.addAll(newDeployers(before, manifests, side.withOurs));
             if (before.isEmpty()) {
                 lines.add("what runs today: the old side is empty, so everything counts as new");
             }
@@ -45,6 +47,20 @@ final class UnreadInput {
                 .collect(Collectors.joining(", "));
         String more = input.unread.size() > MOST_PATHS ? " and " + (input.unread.size() - MOST_PATHS) + " more" : "";
         return paths.isEmpty() ? Optional.empty() : Optional.of("paths that were not read: " + paths + more);
+    }
+
+    /** The resources in a folder look unchanged, but are new where it is deployed for the first time. */
+    private static List<String> newDeployers(List<Manifest> before, List<Manifest> after, Set<Path> folders) {
+        return Manifest.changedOthers(before, after).stream()
+                .filter(Deployers::isOne)
+                .filter(deployer -> copies(deployer, after) > copies(deployer, before))
+                .filter(deployer -> folders.stream().anyMatch(new DeployedPaths(List.of(deployer), "")::reaches))
+                .map(deployer -> deployer.id() + " begins to deploy an existing folder: preview that with its cluster")
+                .toList();
+    }
+
+    private static long copies(Manifest object, List<Manifest> side) {
+        return side.stream().map(Manifest::id).filter(object.id()::equals).count();
     }
 
     private static List<String> onlyIn(List<PreviewInput.Skipped> one, List<PreviewInput.Skipped> other) {

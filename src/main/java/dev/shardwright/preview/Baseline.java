@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the files are compared with: a live cluster, or earlier files. */
-public interface Baseline extends AutoCloseable {
-    /** The namespace of a manifest that names none; empty if that is not known. */
-    String defaultNamespace();
-
+public interface Baseline {
     /**
      * Says what applying the manifests does. It changes nothing.
      *
@@ -28,7 +25,4 @@ public interface Baseline extends AutoCloseable {
     default Optional<List<Manifest>> existing(String kind, String namespace) {
         return Optional.empty();
     }
-
-    @Override
-    default void close() {}
 }

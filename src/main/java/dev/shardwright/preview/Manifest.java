@@ -70,8 +70,14 @@ public record Manifest(ResourceId id, ObjectNode json) {
         return id.kind().equals("Secret") && json.path("apiVersion").asText().equals("v1");
     }
 
-    boolean is(Class<? extends HasMetadata> kind) {
-        return id.kind().equals(kind.getSimpleName());
+    /** The ElasticCluster of its spec.clusterRef, if that is in its own namespace. */
+    public ResourceId cluster() {
+        String name = json.at("/spec/clusterRef/name").asText();
+        return new ResourceId("ElasticCluster", id.namespace(), name);
+    }
+
+    public boolean mayShareNamespace(Manifest other) {
+        return id.namespace().isEmpty() || List.of("", id.namespace()).contains(other.id.namespace());
     }
 
     /** A copy that has the namespace, as kubectl would send it. */
@@ -103,15 +109,17 @@ public record Manifest(ResourceId id, ObjectNode json) {
 
     /** The objects of other products that can be, or create, what one of its references names. */
     public List<Manifest> targets(Reference reference, List<Manifest> objects) {
-        boolean isAnywhere = id.namespace().isEmpty() || reference.kind().matches("Namespace|(?!Secret)\\w+Class");
+        boolean isAnywhere = reference.kind().matches("Namespace|(?!Secret)\\w+Class");
         return objects.stream()
-                .filter(other -> isAnywhere || List.of("", id.namespace()).contains(other.id.namespace()))
-                .filter(other -> other.mayProvide(reference) && Kinds.type(other.id.kind()).isEmpty())
+                .filter(other -> isAnywhere || mayShareNamespace(other))
+                .filter(other -> other.mayProvide(reference)
+                        && Kinds.type(other.id.kind()).isEmpty())
                 .toList();
     }
 
     public boolean names(Manifest other) {
-        return references().stream().anyMatch(reference -> !targets(reference, List.of(other)).isEmpty());
+        return references().stream()
+                .anyMatch(named -> !targets(named, List.of(other)).isEmpty());
     }
 
     /** Many operators create a Secret that has the name of their resource, or one in its spec. */

@@ -19,16 +19,11 @@ public final class ManifestSecret {
         JsonNode json = manifest.json();
         Map<String, String> data = new TreeMap<>();
         try {
-            json.path("data")
-                    .properties()
-                    .forEach(entry -> data.put(entry.getKey(), encoded(decoded(entry.getValue()))));
+            json.path("data").forEachEntry((key, value) -> data.put(key, encoded(decoded(value))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-        json.path("stringData")
-                .properties()
-                .forEach(entry ->
-                        data.put(entry.getKey(), encoded(entry.getValue().asText(""))));
+        json.path("stringData").forEachEntry((key, value) -> data.put(key, encoded(value.asText(""))));
         if (json.has("sops") || data.isEmpty()) {
             return Optional.empty();
         }

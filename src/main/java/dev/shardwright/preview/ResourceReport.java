@@ -69,20 +69,22 @@ public record ResourceReport(
         return ResourceReportBuilder.builder().id(id).change(change).environment("");
     }
 
-    public ResourceReport losing(List<Loss> more) {
-        return ResourceReportBuilder.builder(this).addLosses(more).build();
+    /** The builder of a copy. */
+    public ResourceReportBuilder with() {
+        return ResourceReportBuilder.builder(this);
+    }
+
+    public ResourceReport losing(Loss loss) {
+        return with().addLosses(loss).build();
     }
 
     /** A copy with a change that a person must judge. The text begins with the field, if there is one. */
     public ResourceReport notJudging(String what) {
-        return ResourceReportBuilder.builder(this).addNotJudged(what).build();
+        return with().addNotJudged(what).build();
     }
 
     /** A copy that names something that was not found out, and that can matter. */
     public ResourceReport unknown(String what) {
-        return ResourceReportBuilder.builder(this)
-                .change(Change.UNKNOWN)
-                .addUnchecked(what)
-                .build();
+        return with().change(Change.UNKNOWN).addUnchecked(what).build();
     }
 }

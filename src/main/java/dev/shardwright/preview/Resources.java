@@ -64,12 +64,11 @@ public final class Resources {
 
     /** All of one kind in the namespace of a resource. */
     public <T extends HasMetadata> List<T> beside(Class<T> kind, HasMetadata resource) {
-        return ours.values().stream()
-                .filter(manifest -> manifest.is(kind)
-                        && manifest.id()
-                                .namespace()
-                                .equals(resource.getMetadata().getNamespace()))
-                .map(manifest -> kind.cast(get(manifest.id()).orElseThrow()))
+        String namespace = resource.getMetadata().getNamespace();
+        return ours.keySet().stream()
+                .filter(id ->
+                        id.kind().equals(kind.getSimpleName()) && id.namespace().equals(namespace))
+                .map(id -> kind.cast(get(id).orElseThrow()))
                 .toList();
     }
 
@@ -93,9 +92,8 @@ public final class Resources {
 
     /** A Secret in the namespace of a resource; empty if its content is not known. */
     public Optional<Secret> secret(HasMetadata resource, String name) {
-        return Optional.ofNullable(secrets.get(new ResourceId(
-                        Secret.class.getSimpleName(), resource.getMetadata().getNamespace(), name)))
-                .flatMap(ManifestSecret::read);
+        ResourceId id = new ResourceId("Secret", resource.getMetadata().getNamespace(), name);
+        return Optional.ofNullable(secrets.get(id)).flatMap(ManifestSecret::read);
     }
 
     private HasMetadata read(Manifest manifest) {

@@ -10,6 +10,7 @@ import dev.shardwright.preview.ManifestSecret;
 import dev.shardwright.preview.PoolChange;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
+import dev.shardwright.preview.check.Previewer;
 import dev.shardwright.preview.live.LiveCluster;
 import dev.shardwright.preview.schema.Kinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -109,12 +110,31 @@ class LivePreviewApiServerTest extends OperatorTest {
         String content = "---\n{apiVersion: shardwright.dev/v1alpha1, kind: ClusterContent, metadata: {name: %s},"
                 + " spec: {clusterRef: {name: es}, indexTemplates: {%s}}}\n";
         String audit = content.formatted("audit", "audit: {index_patterns: [events-audit-*], priority: 300}");
-        String events = "events: {index_patterns: [events-*], priority: 200, template: {lifecycle: {data_retention: 7d}}}";
+        String events =
+                "events: {index_patterns: [events-*], priority: 200, template: {lifecycle: {data_retention: 7d}}}";
         kubectl("apply", audit + content.formatted("events", events));
 
         assertThat(only(preview(audit.replace("300", "30"))).losses()).hasSize(1);
         assertThat(only(preview(audit.replace("300", "250"))).harmless()).hasSize(1);
-        assertThat(only(preview(audit.replace("300", "300, data_stream: {}"))).notJudged()).hasSize(1);
+        assertThat(only(preview(audit.replace("300", "300, data_stream: {}"))).notJudged())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Kibana, ''", "ElasticUser, 'roles: [viewer],'", "SnapshotRepository, 'fs: {location: /backups},'"})
+    void aNewResourceWithoutItsClusterIsNotJudged(String kind, String fields) {
+        String file =
+                "---\n{apiVersion: shardwright.dev/v1alpha1, kind: %s, metadata: {name: a}, spec: {%s clusterRef: {name: es}}}"
+                        .formatted(kind, fields);
+        try (LiveCluster cluster = new LiveCluster(server.client(agent()), namespace)) {
+            ResourceReport report = only(Previewer.reports(manifests(file), cluster, false));
+
+            assertThat(report.notJudged()).singleElement().asString().contains("without ElasticCluster es");
+            assertThat(report.warnings()).singleElement().asString().contains("ClusterMissing");
+            assertThat(Previewer.reports(manifests(CLUSTER + file), cluster, false))
+                    .flatMap(ResourceReport::notJudged)
+                    .isEmpty();
+        }
     }
 
     /** The real apply that follows is the judge. */

@@ -165,7 +165,7 @@ class PreviewVerdictTest {
         compare(after, answer, CrdCheck.ofChange(before, MissingNode.getInstance(), after));
 
         // Whatever the API server accepts also has a preview.
-        OldFiles old = OldFiles.of(List.of(Manifest.of(before, namespace)), namespace, Instant.now());
+        OldFiles old = OldFiles.of(List.of(Manifest.of(before, namespace)), Instant.now());
         Preview preview = new Preview(
                 true, Previewer.reports(List.of(Manifest.of(after, namespace)), old, true), List.of(), List.of());
         assertThat(Format.json.write(preview))

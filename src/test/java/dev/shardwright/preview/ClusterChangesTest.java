@@ -142,7 +142,10 @@ class ClusterChangesTest {
     private static ResourceReport report(Scene scene) {
         ResourceReportBuilder findings = ResourceReport.of(new ResourceId("ElasticCluster", "default", "es"));
         ClusterChanges.describe(
-                Optional.empty(), new Forecast(scene.wanted(), scene.observe(), scene.plan(), Fixtures.NOW), (pool, field) -> List.of(field.text()), findings);
+                Optional.empty(),
+                new Forecast(scene.wanted(), scene.observe(), scene.plan(), Fixtures.NOW),
+                (pool, field) -> List.of(field.text()),
+                findings);
         return findings.build();
     }
 }

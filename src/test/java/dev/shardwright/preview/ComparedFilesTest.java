@@ -54,7 +54,12 @@ class ComparedFilesTest {
                         "no node runs"),
                 arguments(CLUSTER, cluster("hibernate: true"), DISRUPTIVE, "search: 8 of 8 nodes stop"),
                 arguments(cluster("hibernate: true"), HEAP, QUIET, "search: 8 nodes are added"),
-                arguments(CLUSTER, HEAP + "  paused: true\n", QUIET, "spec.paused is true. Without it: data restart 5"),
+                arguments(
+                        CLUSTER,
+                        HEAP + "  paused: true\n",
+                        DISRUPTIVE,
+                        "spec.paused is true. Without it: data restart 5"),
+                arguments(CLUSTER, cluster("paused: true"), DISRUPTIVE, "renews no certificate"),
                 arguments(cluster("paused: true"), CLUSTER, DISRUPTIVE, "earlier changes that spec.paused has held"),
                 arguments(cluster("typo: 1"), CLUSTER, DISRUPTIVE, "the old manifest is not valid"),
                 arguments(cluster("config: {node.name: a}"), CLUSTER, DISRUPTIVE, "the old manifest is not valid"),

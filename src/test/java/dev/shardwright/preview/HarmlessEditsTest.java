@@ -49,7 +49,8 @@ class HarmlessEditsTest {
 
     /** @param specWith returns the spec in which this field has a value */
     private void edit(String kind, String path, JsonNode schema, JsonNode sample, UnaryOperator<JsonNode> specWith) {
-        List<JsonNode> values = sample.isContainerNode() && !sample.path(0).isTextual() ? List.of(sample) : values(path, schema);
+        List<JsonNode> values =
+                sample.isContainerNode() && !sample.path(0).isTextual() ? List.of(sample) : values(path, schema);
         compare(kind, path, values, specWith);
         JsonNode value = values.getFirst();
         if (value.path(0).isObject()) {
@@ -64,7 +65,9 @@ class HarmlessEditsTest {
             object.fieldNames().forEachRemaining(names::add);
             for (String name : names) {
                 UnaryOperator<JsonNode> withField = field -> specWith.apply(
-                        field.isMissingNode() ? object.deepCopy().without(name) : object.deepCopy().set(name, field));
+                        field.isMissingNode()
+                                ? object.deepCopy().without(name)
+                                : object.deepCopy().set(name, field));
                 edit(kind, path + "." + name, schema.path("properties").path(name), object.path(name), withField);
             }
         }
@@ -108,7 +111,7 @@ class HarmlessEditsTest {
     }
 
     private static boolean passes(List<Manifest> old, List<Manifest> next) {
-        List<ResourceReport> reports = OldFiles.of(old, "", Instant.EPOCH).compare(next);
+        List<ResourceReport> reports = OldFiles.of(old, Instant.EPOCH).compare(next);
         return new Preview(true, reports, List.of(), List.of()).result() == Preview.Result.NoRestart;
     }
 
@@ -123,25 +126,34 @@ class HarmlessEditsTest {
             case "integer" -> List.of(JSON.numberNode(2), JSON.numberNode(3));
             case "array" -> {
                 List<JsonNode> items = values(path + "[0]", schema.get("items"));
-                yield List.of(JSON.arrayNode().add(items.getFirst()), JSON.arrayNode().add(items.getFirst()).add(items.getLast()));
+                yield List.of(
+                        JSON.arrayNode().add(items.getFirst()),
+                        JSON.arrayNode().add(items.getFirst()).add(items.getLast()));
             }
             case "object" -> {
                 ObjectNode one = JSON.objectNode();
                 ObjectNode other = JSON.objectNode();
-                for (JsonNode required : schema.has("properties") ? schema.path("required") : JSON.arrayNode().add("k")) {
+                for (JsonNode required : schema.has("properties")
+                        ? schema.path("required")
+                        : JSON.arrayNode().add("k")) {
                     String name = required.asText();
-                    List<JsonNode> inner = values(path + "." + name, schema.path("properties").path(name));
+                    List<JsonNode> inner =
+                            values(path + "." + name, schema.path("properties").path(name));
                     one.set(name, inner.getFirst());
                     other.set(name, inner.getLast());
                 }
                 yield path.endsWith("]") ? List.of(one, other) : List.of(one);
             }
-            default -> schema.has("enum") ? schema.get("enum").valueStream().toList() : List.of(JSON.textNode("aaa"), JSON.textNode("bbb"));
+            default ->
+                schema.has("enum")
+                        ? schema.get("enum").valueStream().toList()
+                        : List.of(JSON.textNode("aaa"), JSON.textNode("bbb"));
         };
     }
 
     private static List<Manifest> files(String kind, JsonNode spec) {
-        ObjectNode resource = JSON.objectNode().put("apiVersion", Kinds.API_VERSION).put("kind", kind);
+        ObjectNode resource =
+                JSON.objectNode().put("apiVersion", Kinds.API_VERSION).put("kind", kind);
         resource.putObject("metadata").put("name", "x");
         return spec.isMissingNode() ? List.of() : List.of(Manifest.of(resource.set("spec", spec), ""));
     }

@@ -64,7 +64,9 @@ class OrdinaryPullRequestsTest {
         } else {
             String text = Files.readString(file);
             assertThat(text).containsOnlyOnce(edit.get("replace").asText());
-            Files.writeString(file, text.replace(edit.get("replace").asText(), edit.get("with").asText()));
+            Files.writeString(
+                    file,
+                    text.replace(edit.get("replace").asText(), edit.get("with").asText()));
         }
     }
 

@@ -93,7 +93,8 @@ class PreviewOutputTest {
 
     @Test
     void findingsAndLossesKeepTheirFieldsInJson() throws IOException {
-        String output = compare(folder, cluster("volumeRetention: Delete"), "", "-o", "json").output();
+        String output = compare(folder, cluster("volumeRetention: Delete"), "", "-o", "json")
+                .output();
         JsonNode resource = new ObjectMapper().readTree(output).at("/resources/0");
 
         assertThat(resource.at("/warnings/0").fieldNames()).toIterable().containsExactly("reason", "message", "place");

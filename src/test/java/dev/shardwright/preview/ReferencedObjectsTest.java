@@ -103,12 +103,13 @@ class ReferencedObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "{kind: HTTPRoute, metadata: {name: a}, spec: {rules: [{backendRefs: [{name: search-http}]}]}}",
-        "{kind: CustomResourceDefinition, metadata: {name: elasticclusters.shardwright.dev}}",
-        "{kind: HelmRelease, metadata: {name: a}, spec: {chart: {spec: {chart: shardwright}}}}",
-        "{nodePools: [{replicas: 3}]}"
-    })
+    @ValueSource(
+            strings = {
+                "{kind: HTTPRoute, metadata: {name: a}, spec: {rules: [{backendRefs: [{name: search-http}]}]}}",
+                "{kind: CustomResourceDefinition, metadata: {name: elasticclusters.shardwright.dev}}",
+                "{kind: HelmRelease, metadata: {name: a}, spec: {chart: {spec: {chart: shardwright}}}}",
+                "{nodePools: [{replicas: 3}]}"
+            })
     void somethingLeavesThatNoSpecNames(String object) {
         preview(CLUSTER + "---\n" + object, CLUSTER, 3);
     }
@@ -122,7 +123,56 @@ class ReferencedObjectsTest {
     @CsvSource({"pod-security.kubernetes.io/enforce, 3", "team, 0"})
     void itsNamespaceGetsALabel(String label, int exitCode) {
         String files = CLUSTER.replace("name: search", "name: search\n  namespace: a");
-        preview(files + object("Namespace", "a", ""), files + object("Namespace", "a, labels: {" + label + ": restricted}", ""), exitCode);
+        preview(
+                files + object("Namespace", "a", ""),
+                files + object("Namespace", "a, labels: {" + label + ": restricted}", ""),
+                exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a | {}                                                       | 3
+            a | {matchLabels: {app.kubernetes.io/name: elasticsearch}}   | 3
+            a | {matchLabels: {shardwright.dev/pool: data, team: find}}  | 3
+            a | {matchExpressions: [{key: app, operator: DoesNotExist}]} | 3
+            a | {matchLabels: {shardwright.dev/cluster: logs}}           | 0
+            a | {matchLabels: {team: shop}}                              | 0
+            b | {}                                                       | 0
+            """)
+    void aNetworkPolicyComesOrGoes(String namespace, String selector, int exitCode) {
+        String files =
+                cluster("metadata: {labels: {team: find}}").replace("name: search", "name: search\n  namespace: a");
+        String policy =
+                object("NetworkPolicy", "deny, namespace: " + namespace, "spec: {podSelector: " + selector + "}");
+        assertThat(preview(files, files + policy, exitCode)).doesNotContain("loss:");
+        preview(files + policy, files, exitCode);
+        preview(files + policy, files + policy.replace("deny,", "deny, labels: {a: b},"), 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PersistentVolumeClaim | volumeName: far                       | PersistentVolume   | a: b                                  | 3
+            PersistentVolumeClaim | a: b                                  | PersistentVolume   | claimRef: {name: x}                   | 3
+            PersistentVolumeClaim | storageClassName: nfs                 | PersistentVolume   | storageClassName: nfs                 | 3
+            PersistentVolumeClaim | a: b                                  | PersistentVolume   | claimRef: {name: data-search-data-0}  | 3
+            PersistentVolumeClaim | volumeName: near                      | PersistentVolume   | a: b                                  | 0
+            ExternalSecret        | secretStoreRef: {name: far}           | ClusterSecretStore | a: b                                  | 3
+            Certificate           | secretName: x, issuerRef: {name: far} | Issuer             | a: b                                  | 3
+            Certificate           | secretName: z, issuerRef: {name: far} | Issuer             | a: b                                  | 0
+            """)
+    void anObjectBehindAReferenceLeaves(String kind, String spec, String farKind, String farSpec, int exitCode) {
+        String files =
+                withPod("imagePullSecrets: [{name: x}], volumes: [{name: b, persistentVolumeClaim: {claimName: x}}]")
+                        + object(kind, "x", "spec: {" + spec + "}");
+        String far = object(farKind, "far", "spec: {" + farSpec + "}");
+        assertThat(preview(files + far, files, exitCode)).doesNotContain("loss:");
+        preview(files, files + far, 0);
+    }
+
+    @Test
+    void aNetworkPolicyLosesTheRuleThatAllowsAll() {
+        String files = CLUSTER + object("NetworkPolicy", "all", "spec: {podSelector: {}, ingress: [{}]}");
+        preview(files, files.replace("[{}]", "[]"), 3);
     }
 
     private static String withPod(String spec) {

@@ -183,7 +183,13 @@ class RepositoryLayoutsTest {
         write("old/eu/search.yaml", CLUSTER);
         write("new/us/search.yaml", CLUSTER);
         CommandRun run = CommandRun.of(
-                "preview", folder + "/new/eu", folder + "/new/us", "--against", folder + "/old/eu", "--against", folder + "/old/us");
+                "preview",
+                folder + "/new/eu",
+                folder + "/new/us",
+                "--against",
+                folder + "/old/eu",
+                "--against",
+                folder + "/old/us");
         assertThat(run.output()).contains("ElasticCluster search leaves ./eu");
     }
 
@@ -368,6 +374,54 @@ class RepositoryLayoutsTest {
                 configMapGenerator: [{name: a, literals: ['url=https://example.invalid/a']}]
                 """);
         preview(0, "--no-remote");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Kustomization | path: ./clusters/eu/es | 3
+            Kustomization | path: ./eu             | 3
+            Kustomization | sourceRef: {name: git} | 3
+            Application   | sources: [{path: eu/}] | 3
+            Kustomization | path: ./us             | 0
+            Application   | source: {path: shop}   | 0
+            """)
+    void aFolderGetsADeployer(String kind, String spec, int exitCode) throws IOException {
+        both("eu/es/search.yaml", CLUSTER);
+        both("shop/s.yaml", secret("s", "a: b"));
+        both("first.yaml", "{kind: Kustomization, metadata: {name: apps}, spec: {path: other}}");
+        write("new/us/logs.yaml", CLUSTER.replace("search", "logs"));
+        write("new/second.yaml", "{kind: " + kind + ", metadata: {name: apps}, spec: {" + spec + "}}");
+        preview(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"eu/apps, us/apps", "eu, eu/next", "eu/next, eu"})
+    void aClusterMovesBetweenSimilarPaths(String from, String to) throws IOException {
+        String flux = "- {kind: Kustomization, metadata: {name: %s}, spec: {path: ./clusters/%s}}\n";
+        both("flux.yaml", flux.formatted("a", from) + flux.formatted("b", to));
+        write("old/" + from + "/search.yaml", CLUSTER);
+        write("new/" + to + "/search.yaml", CLUSTER);
+        assertThat(preview(3)).contains("ElasticCluster search leaves");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c.yaml, /a/search.yaml", "c, /a/search.yaml", "apps/.linked, ''"})
+    void aLinkGetsAnotherTarget(String link, String target) throws IOException {
+        both("apps/logs.yaml", CLUSTER.replace("search", "logs"));
+        write("large/a/search.yaml", CLUSTER);
+        write("small/a/search.yaml", CLUSTER.replace("replicas: 5", "replicas: 1"));
+        Files.createSymbolicLink(folder.resolve("old/" + link), folder.resolve("large" + target));
+        Files.createSymbolicLink(folder.resolve("new/" + link), folder.resolve("small" + target));
+        preview(3);
+    }
+
+    @Test
+    void unreadPathsThatAreNotListedAreCounted() throws IOException {
+        both("search.yaml", CLUSTER);
+        for (int i = 0; i < 45; i++) {
+            both(i + ".md", "");
+        }
+        assertThat(preview(0, "--output", "json")).contains("and 5 more");
     }
 
     private String preview(int exitCode, String... options) {

@@ -25,8 +25,12 @@ class UpdateNotesTest {
     })
     void saysWhetherAnUpgradeHasASnapshot(String update, boolean readOnly, String expected) {
         String old = cluster("update: {" + update + "}")
-                + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}, readOnly: " + readOnly);
-        assertThat(output(old, "9.5.3", "9.5.4")).contains(expected, "8 of 8 nodes restart", "#go-back-to-the-earlier-version");
+                + resource(
+                        "SnapshotRepository",
+                        "r",
+                        "clusterRef: {name: search}, gcs: {bucket: abc}, readOnly: " + readOnly);
+        assertThat(output(old, "9.5.3", "9.5.4"))
+                .contains(expected, "8 of 8 nodes restart", "#go-back-to-the-earlier-version");
         assertThat(output(old, "heap: 4Gi", "heap: 8Gi")).doesNotContain(expected);
     }
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each row has a value before, a value after, and the verdict: harmless, not judged, or what is lost. */
 class VerdictsTest {
     private static final String OF_CLUSTER = "clusterRef: {name: search}, ";
-    private static final String BACKED_UP = CLUSTER + resource("SnapshotRepository", "b", OF_CLUSTER + "s3: {bucket: one}");
+    private static final String BACKED_UP =
+            CLUSTER + resource("SnapshotRepository", "b", OF_CLUSTER + "s3: {bucket: one}");
     private static final String NIGHTLY = "schedule: 0 2 * * *";
 
     @TempDir
@@ -95,12 +96,20 @@ class VerdictsTest {
                                      | includeGlobalState: false | snapshots
             """)
     void ofWhatAScheduleSaves(String before, String after, String verdict) {
-        check(before, after, verdict, saved -> BACKED_UP + schedule("s", NIGHTLY + ", retention: {maxCount: 7}", saved));
+        check(
+                before,
+                after,
+                verdict,
+                saved -> BACKED_UP + schedule("s", NIGHTLY + ", retention: {maxCount: 7}", saved));
     }
 
     @Test
     void backupsEndInAReadOnlyRepository() {
-        check("", "readOnly: true, ", "snapshots", field -> BACKED_UP.replace("s3:", field + "s3:") + schedule("s", NIGHTLY, ""));
+        check(
+                "",
+                "readOnly: true, ",
+                "snapshots",
+                field -> BACKED_UP.replace("s3:", field + "s3:") + schedule("s", NIGHTLY, ""));
     }
 
     @Test
@@ -119,8 +128,9 @@ class VerdictsTest {
     @CsvSource({"30d, harmless", "1d, not judged"})
     void aLongerPolicyKeepsMoreOnlyWithTheSameRollover(String rollover, String verdict) {
         String phases = "{phases: {hot: {actions: {rollover: {max_age: %s}}}, delete: {min_age: %s}}}";
-        String spec = "lifecyclePolicies: {p: " + phases.formatted("30d", "7d") + ", q: " + phases.formatted(rollover, "8d")
-                + "}, indexTemplates: {t: {index_patterns: [a-*], template: {settings: {lifecycle.name: ";
+        String spec =
+                "lifecyclePolicies: {p: " + phases.formatted("30d", "7d") + ", q: " + phases.formatted(rollover, "8d")
+                        + "}, indexTemplates: {t: {index_patterns: [a-*], template: {settings: {lifecycle.name: ";
         check("p", "q", verdict, name -> CLUSTER + content("c", spec + name + "}}}}"));
     }
 
@@ -150,7 +160,13 @@ class VerdictsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7d, 30d, harmless", "7d, 168h, harmless", "90m, 2h, harmless", "1d, 90m, indices", "7d, soon, not judged"})
+    @CsvSource({
+        "7d, 30d, harmless",
+        "7d, 168h, harmless",
+        "90m, 2h, harmless",
+        "1d, 90m, indices",
+        "7d, soon, not judged"
+    })
     void ofTheAgeInAPolicy(String before, String after, String verdict) {
         check(before, after, verdict, age -> CLUSTER + content("c", policy(age)));
     }
@@ -202,11 +218,18 @@ class VerdictsTest {
                 + ", indexTemplates: {events: {index_patterns: [events-*], priority: 200, composed_of: [expiring]}";
         String audit = "audit: {index_patterns: ";
         check(before, after, verdict, rest -> CLUSTER + content("c", deleting + ", " + audit + rest + "}}"));
-        check(before, after, verdict, rest -> CLUSTER + content("c", deleting + "}") + content("d", "indexTemplates: {" + audit + rest + "}}"));
+        check(
+                before,
+                after,
+                verdict,
+                rest -> CLUSTER
+                        + content("c", deleting + "}")
+                        + content("d", "indexTemplates: {" + audit + rest + "}}"));
     }
 
     private void check(String before, String after, String verdict, UnaryOperator<String> files) {
-        CommandRun run = compare(folder, files.apply(before == null ? "" : before), files.apply(after == null ? "" : after));
+        CommandRun run =
+                compare(folder, files.apply(before == null ? "" : before), files.apply(after == null ? "" : after));
 
         assertThat(run.exitCode()).as(run.output() + run.errors()).isEqualTo(verdict.equals("harmless") ? 0 : 3);
         if (verdict.equals("harmless") || verdict.equals("not judged")) {
@@ -217,7 +240,8 @@ class VerdictsTest {
     }
 
     private static String schedule(String name, String spec, String saved) {
-        return resource("SnapshotSchedule", name, spec + ", template: {spec: {repositoryRef: {name: b}, " + saved + "}}");
+        return resource(
+                "SnapshotSchedule", name, spec + ", template: {spec: {repositoryRef: {name: b}, " + saved + "}}");
     }
 
     private static String content(String name, String spec) {

@@ -41,15 +41,16 @@ final class Previews {
         ElasticCluster current = world.resource().live();
         Forecast before = forecast(world, current, ElasticsearchFacts.NONE);
         ResourceReportBuilder findings = ResourceReport.of(ID, ResourceReport.Change.CHANGED);
-        ClusterChanges.describe(Optional.of(before), forecast(world, current.withSpec(spec), poll(world)), (pool, field) -> List.of(field.text()), findings);
+        ClusterChanges.describe(
+                Optional.of(before),
+                forecast(world, current.withSpec(spec), poll(world)),
+                (pool, field) -> List.of(field.text()),
+                findings);
         return findings.build();
     }
 
     static ResourceReport ofFiles(World world, ElasticClusterSpec old, ElasticClusterSpec spec) {
-        return OldFiles.of(
-                        List.of(manifest(old)),
-                        SimResource.NAMESPACE,
-                        world.clock().instant())
+        return OldFiles.of(List.of(manifest(old)), world.clock().instant())
                 .compare(List.of(manifest(spec)))
                 .getFirst();
     }

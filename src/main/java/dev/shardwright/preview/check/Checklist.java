@@ -9,6 +9,7 @@ import dev.shardwright.api.Placement;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.resources.Heap;
@@ -71,8 +72,12 @@ public enum Checklist {
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
             : List.of()),
-    DeletionWithoutSnapshot((resource, all) -> deletionWithoutSnapshot(resource)),
-    DeletionWithoutProof((resource, all) -> deletionWithoutProof(resource)),
+    DeletionWithoutSnapshot(deletion(
+            IndexLifecycleSpec::allowDeletionWithoutSnapshot,
+            "spec.allowDeletionWithoutSnapshot: deleted indices cannot be restored. Use requireSnapshot")),
+    DeletionWithoutProof(deletion(
+            spec -> spec.requireSnapshot() != null && !spec.requireSnapshot().proof(),
+            "spec.requireSnapshot.proof: an index is deleted although its snapshot was never read. Set it to true")),
     PartialSearchResults(cluster(
             Checklist::allowsPartialResultsByDefault,
             "spec.config: while a node stops, a search can lack hits and still have the status 200. Set"
@@ -118,12 +123,9 @@ public enum Checklist {
     static List<PreviewFinding> warnings(HasMetadata resource, Resources all) {
         List<PreviewFinding> warnings = new ArrayList<>();
         for (Checklist item : values()) {
-            if (item.check.isPresent()) {
-                item.check
-                        .get()
-                        .apply(resource, all)
-                        .forEach(text -> warnings.add(new PreviewFinding(item.name(), text)));
-            }
+            item.check.stream()
+                    .flatMap(check -> check.apply(resource, all).stream())
+                    .forEach(text -> warnings.add(PreviewFinding.of(item, text)));
         }
         return warnings;
     }
@@ -135,6 +137,14 @@ public enum Checklist {
 
     private static Check spec(Predicate<ElasticClusterSpec> fails, String message) {
         return cluster((cluster, all) -> fails.test(cluster.getSpec()), message);
+    }
+
+    private static Check deletion(Predicate<IndexLifecycleSpec> fails, String message) {
+        return (resource, all) -> resource instanceof IndexLifecycle lifecycle
+                        && lifecycle.getSpec().rules().deleteAfter() != null
+                        && fails.test(lifecycle.getSpec())
+                ? List.of(message)
+                : List.of();
     }
 
     private static Check pool(Function<NodePool, Optional<String>> problem) {
@@ -212,7 +222,8 @@ public enum Checklist {
                 && !cluster.getSpec().nodePools().stream().map(NodePool::config).allMatch(decides)
                 && all.beside(ClusterContent.class, cluster).stream()
                         .map(ClusterContent::getSpec)
-                        .noneMatch(content -> name.equals(content.clusterRef()) && decides.test(content.clusterSettings()));
+                        .noneMatch(content ->
+                                name.equals(content.clusterRef()) && decides.test(content.clusterSettings()));
     }
 
     private static boolean lacksDrill(ElasticCluster cluster, Resources all) {
@@ -231,24 +242,6 @@ public enum Checklist {
                 .filter(schedule -> repositories.contains(
                         schedule.getSpec().template().spec().repositoryRef()))
                 .toList();
-    }
-
-    private static List<String> deletionWithoutProof(HasMetadata resource) {
-        return resource instanceof IndexLifecycle lifecycle
-                        && lifecycle.getSpec().requireSnapshot() != null
-                        && !lifecycle.getSpec().requireSnapshot().proof()
-                        && lifecycle.getSpec().rules().deleteAfter() != null
-                ? List.of(
-                        "spec.requireSnapshot.proof: an index is deleted although its snapshot was never read. Set it to true")
-                : List.of();
-    }
-
-    private static List<String> deletionWithoutSnapshot(HasMetadata resource) {
-        return resource instanceof IndexLifecycle lifecycle
-                        && lifecycle.getSpec().allowDeletionWithoutSnapshot()
-                        && lifecycle.getSpec().rules().deleteAfter() != null
-                ? List.of("spec.allowDeletionWithoutSnapshot: deleted indices cannot be restored. Use requireSnapshot")
-                : List.of();
     }
 
     private static boolean hasOpenLoadBalancer(ElasticClusterSpec spec) {

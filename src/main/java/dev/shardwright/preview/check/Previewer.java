@@ -10,7 +10,6 @@ import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
-import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.Resources;
 import dev.shardwright.preview.schema.CrdCheck;
 import dev.shardwright.preview.schema.Kinds;
@@ -31,6 +30,8 @@ public final class Previewer {
     /** The kinds on which the rules for other resources depend. */
     private static final List<String> RELATED =
             List.of("ElasticCluster", "SnapshotRepository", "SnapshotSchedule", "Kibana");
+
+    private static final String MISSING = "ReferenceMissing";
 
     private final Baseline baseline;
     private final boolean withChecklist;
@@ -120,16 +121,13 @@ public final class Previewer {
     }
 
     private List<Manifest> existing(List<Manifest> manifests) {
-        List<String> namespaces = manifests.stream()
+        return manifests.stream()
                 .filter(Manifest::isOurs)
                 .map(manifest -> manifest.id().namespace())
                 .distinct()
+                .flatMap(namespace -> RELATED.stream().flatMap(kind -> baseline.existing(kind, namespace).stream()))
+                .flatMap(List::stream)
                 .toList();
-        List<Manifest> existing = new ArrayList<>();
-        for (String namespace : namespaces) {
-            RELATED.forEach(kind -> baseline.existing(kind, namespace).ifPresent(existing::addAll));
-        }
-        return existing;
     }
 
     private ResourceReport completed(ResourceReport report, Resources resources) {
@@ -138,20 +136,15 @@ public final class Previewer {
         List<PreviewFinding> problems = new SpecChecks(resources).problems(resource, exists);
         List<PreviewFinding> warnings =
                 withChecklist && report.problems().isEmpty() ? Checklist.warnings(resource, resources) : List.of();
-        return ResourceReportBuilder.builder(report)
-                .addProblems(problems)
-                .addWarnings(warnings)
-                .build();
+        return report.with().addProblems(problems).addWarnings(warnings).build();
     }
 
     private ResourceReport withReferences(Manifest manifest, Resources resources) {
         ResourceReport report = reports.get(manifest.id());
         for (Reference reference : manifest.references()) {
-            ResourceId id = new ResourceId(reference.kind(), reference.namespaceOr(manifest.id().namespace()), reference.name());
-            boolean reported = id.kind().equals("ElasticCluster")
-                    && report.warnings().stream()
-                            .anyMatch(warning -> warning.reason().equals(ConnectionReason.ClusterMissing.name()));
-            if (Kinds.type(id.kind()).isPresent() && resources.get(id).isEmpty() && !refused.contains(id) && !reported) {
+            ResourceId id = new ResourceId(
+                    reference.kind(), reference.namespaceOr(manifest.id().namespace()), reference.name());
+            if (Kinds.type(id.kind()).isPresent() && resources.get(id).isEmpty() && !refused.contains(id)) {
                 report = missing(report, reference.field(), id);
             }
         }
@@ -163,7 +156,7 @@ public final class Previewer {
         String named = field + ": " + id.kind() + " " + id.name();
         String effect = field + ": what happens without " + id.kind() + " " + id.name();
         if (reports.containsKey(id)) {
-            return warned(report, named + " is deleted by this change").notJudging(effect);
+            return warned(report, MISSING, named + " is deleted by this change").notJudging(effect);
         }
         Optional<List<Manifest>> existing = baseline.existing(id.kind(), id.namespace());
         List<String> names = Stream.concat(
@@ -178,18 +171,17 @@ public final class Previewer {
         }
         // Most Snapshots come from schedules, and are in no file.
         if (existing.isEmpty() && (names.isEmpty() || id.kind().equals("Snapshot"))) {
-            return ResourceReportBuilder.builder(report)
-                    .addUnchecked(named + " is not in the files")
-                    .build();
+            return report.with().addUnchecked(named + " is not in the files").build();
         }
         Optional<String> advice = Spelling.closest(id.name(), names).map(name -> ". Did you mean " + name + "?");
         boolean isEdited = report.change() == Change.NEW || report.change() == Change.CHANGED;
-        return warned(isEdited ? report.notJudging(effect) : report, named + " was not found" + advice.orElse(""));
+        boolean isLiveCluster = existing.isPresent() && id.kind().equals("ElasticCluster");
+        String reason = isLiveCluster ? ConnectionReason.ClusterMissing.name() : MISSING;
+        return warned(
+                isEdited ? report.notJudging(effect) : report, reason, named + " was not found" + advice.orElse(""));
     }
 
-    private static ResourceReport warned(ResourceReport report, String message) {
-        return ResourceReportBuilder.builder(report)
-                .addWarnings(new PreviewFinding("ReferenceMissing", message))
-                .build();
+    private static ResourceReport warned(ResourceReport report, String reason, String message) {
+        return report.with().addWarnings(new PreviewFinding(reason, message)).build();
     }
 }

@@ -64,8 +64,13 @@ record SpecChecks(Resources resources) {
         return switch (resource) {
             case CustomResource<?, ?> own when own.getSpec() instanceof HasCluster spec -> Map.of("spec", spec);
             case Migration migration ->
-                new TreeMap<>(Map.of("spec.source", migration.getSpec().source(), "spec.target", migration.getSpec().target()));
-            case Restore restore when restore.getSpec().compareWith() != null ->
+                new TreeMap<>(Map.of(
+                        "spec.source",
+                        migration.getSpec().source(),
+                        "spec.target",
+                        migration.getSpec().target()));
+            case Restore restore
+            when restore.getSpec().compareWith() != null ->
                 Map.of("spec.compareWith", restore.getSpec().compareWith());
             default -> Map.of();
         };

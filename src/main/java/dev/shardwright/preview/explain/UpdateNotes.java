@@ -21,7 +21,8 @@ public final class UpdateNotes {
                     + ". Only a snapshot leads back: docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version");
             notes.add(snapshot(cluster, repositories));
         });
-        long seconds = (forecast.with(Intent.Restart).count() - 1) * cluster.getSpec().update().minReadySecondsOrZero();
+        long seconds = (forecast.with(Intent.Restart).count() - 1)
+                * cluster.getSpec().update().minReadySecondsOrZero();
         if (seconds > 0) {
             notes.add("spec.update.minReadySeconds adds up to " + Math.ceilDiv(seconds, 60) + " min to these restarts");
         }
@@ -30,12 +31,14 @@ public final class UpdateNotes {
 
     private static String snapshot(ElasticCluster cluster, List<SnapshotRepository> repositories) {
         Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
-        String none = Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
+        String none =
+                Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
         if (Boolean.FALSE.equals(wanted)) {
             return none + "spec.update.snapshotBeforeUpgrade is false";
         }
         return switch (UpgradeSnapshotPlanner.choice(cluster, repositories)) {
-            case UpgradeSnapshotRule.NoRepository() -> none + "no writable SnapshotRepository of this cluster was found";
+            case UpgradeSnapshotRule.NoRepository() ->
+                none + "no writable SnapshotRepository of this cluster was found";
             // Files do not show whether a repository is ready.
             case UpgradeSnapshotRule.Unusable(String why)
             when repositories.stream().anyMatch(repository -> repository.getStatus() != null) -> none + why;

@@ -52,7 +52,8 @@ record ClusterReports(Instant now) {
         FilePlan after = before.followedBy(files, now);
         List<Problem> problems = new ArrayList<>(after.problems());
         after.shrunk().ifPresent(problems::add);
-        report.nodes(before.runningNodes())
+        ElasticClusterSpec running = before.effective().getSpec();
+        report.nodes(running.hibernate() ? 0 : running.totalReplicas())
                 .problems(findings(problems))
                 .warnings(findings(new SuppliedSecrets(files.cluster(), files.secrets(), now).problemsOfNewCluster()));
         if (after.problems().isEmpty()) {

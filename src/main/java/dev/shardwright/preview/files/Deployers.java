@@ -47,7 +47,8 @@ public record Deployers(List<Manifest> before, List<Manifest> after) {
         for (Manifest deployer : objects.stream().filter(Deployers::deploysPath).toList()) {
             boolean recurses = deployer.id().kind().equals("Kustomization")
                     || deployer.json().findPath("recurse").asBoolean();
-            deployer.json().findValuesAsText("path").forEach(path -> paths.merge(path, recurses, Boolean::logicalAnd));
+            List<String> named = deployer.json().findValuesAsText("path");
+            (named.isEmpty() ? List.of(".") : named).forEach(path -> paths.merge(path, recurses, Boolean::logicalAnd));
         }
         return paths;
     }
@@ -72,7 +73,9 @@ public record Deployers(List<Manifest> before, List<Manifest> after) {
 
     private static boolean namesOurs(Manifest other) {
         // The values of a chart have no kind.
-        return (KINDS.contains(other.id().kind()) || Set.of("", "CustomResourceDefinition").contains(other.id().kind()))
+        return (KINDS.contains(other.id().kind())
+                        || Set.of("", "CustomResourceDefinition")
+                                .contains(other.id().kind()))
                 && OF_OURS.matcher(other.json().toString()).find();
     }
 

@@ -11,7 +11,6 @@ import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.cluster.security.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.SuppliedSecrets;
 import dev.shardwright.cluster.security.SuppliedSecrets.Keystore;
-import dev.shardwright.elasticsearch.repository.ClientCredentials;
 import dev.shardwright.elasticsearch.repository.RepositoryTypes;
 import dev.shardwright.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.kubernetes.Digest;
@@ -40,19 +39,13 @@ record FileKeystore(
         Keystore keystore =
                 supplied.keystore(stored, needs(stored).keeping(AzureClients.in(seen.statefulSets())), seen.versions());
 
+        boolean knowsKeys = cluster.getSpec().secureSettings().stream()
+                .allMatch(ref -> !ref.entries().isEmpty()
+                        || secrets.apply(ref.secretName()).isPresent());
         List<Problem> certain = keystore.problems().stream()
-                .filter(problem -> unknownSecrets().isEmpty() || !supplied.isOfMissingEntry(problem))
+                .filter(problem -> knowsKeys || !supplied.isOfMissingEntry(problem))
                 .toList();
         return new Keystore(keystore.secret(), keystore.generation(), certain);
-    }
-
-    /** The Secrets of spec.secureSettings of which not even the keys are known. */
-    List<String> unknownSecrets() {
-        return cluster.getSpec().secureSettings().stream()
-                .filter(ref -> ref.entries().isEmpty()
-                        && secrets.apply(ref.secretName()).isEmpty())
-                .map(SecureSettingsRef::secretName)
-                .toList();
     }
 
     private RepositoryNeeds needs(Optional<Secret> stored) {
@@ -67,16 +60,11 @@ record FileKeystore(
                     .filter(name -> secrets.apply(name).isEmpty())
                     .ifPresent(
                             name -> entries.put(StorageAuthorities.entry(name), value(name, StorageAuthorities.KEY)));
-            Optional<ClientCredentials> credentials =
-                    RepositoryTypes.of(repository.getSpec()).credentials(repository);
-            if (credentials.isPresent()
-                    && secrets.apply(credentials.get().secretName()).isEmpty()) {
-                for (String key : credentials.get().keys()) {
-                    entries.put(
-                            credentials.get().prefix() + key,
-                            value(credentials.get().secretName(), key));
-                }
-            }
+            RepositoryTypes.of(repository.getSpec())
+                    .credentials(repository)
+                    .filter(client -> secrets.apply(client.secretName()).isEmpty())
+                    .ifPresent(client -> client.keys()
+                            .forEach(key -> entries.put(client.prefix() + key, value(client.secretName(), key))));
         }
         return new RepositoryNeeds(!repositories.isEmpty(), entries);
     }

@@ -77,11 +77,6 @@ record FilePlan(
         return new FilePlan(source, forecast.cluster(), draft.identities(), keystore, forecast, problems, shrunk);
     }
 
-    /** The number of nodes that run with this spec. */
-    int runningNodes() {
-        return effective.getSpec().hibernate() ? 0 : effective.getSpec().totalReplicas();
-    }
-
     RestartCauses.Sources sources() {
         return new RestartCauses.Sources(source.cluster().getSpec(), source.repositories(), identities);
     }

@@ -39,7 +39,6 @@ public final class OldFiles implements Baseline {
     private static final JsonNode STARTED =
             JsonNodeFactory.instance.objectNode().put("startedAt", Instant.EPOCH.toString());
 
-    private final String namespace;
     private final ClusterReports clusters;
 
     /** The change of a resource that the old files do not have. */
@@ -51,8 +50,7 @@ public final class OldFiles implements Baseline {
     private final List<Manifest> foreign = new ArrayList<>();
     private final Resources before;
 
-    private OldFiles(List<Manifest> old, Change ofOthers, String namespace, Instant now) {
-        this.namespace = namespace;
+    private OldFiles(List<Manifest> old, Change ofOthers, Instant now) {
         this.ofOthers = ofOthers;
         this.clusters = new ClusterReports(now);
         List<Manifest> usable = new ArrayList<>();
@@ -75,19 +73,13 @@ public final class OldFiles implements Baseline {
         this.before = new Resources(usable, id -> false);
     }
 
-    /** @param namespace for manifests that name none; can be empty */
-    public static OldFiles of(List<Manifest> old, String namespace, Instant now) {
-        return new OldFiles(old, Change.NEW, namespace, now);
+    public static OldFiles of(List<Manifest> old, Instant now) {
+        return new OldFiles(old, Change.NEW, now);
     }
 
     /** Without earlier files, only the problems of the new ones are found. */
-    public static OldFiles none(String namespace, Instant now) {
-        return new OldFiles(List.of(), Change.UNKNOWN, namespace, now);
-    }
-
-    @Override
-    public String defaultNamespace() {
-        return namespace;
+    public static OldFiles none(Instant now) {
+        return new OldFiles(List.of(), Change.UNKNOWN, now);
     }
 
     @Override
@@ -105,7 +97,7 @@ public final class OldFiles implements Baseline {
                 ResourceReport report = report(manifest, after);
                 if (ofOthers == Change.NEW) {
                     report = hasNewCluster(manifest, after)
-                            ? ResourceReportBuilder.builder(report)
+                            ? report.with()
                                     .addHarmless("spec: added (only adds)")
                                     .build()
                             : new VerdictRule(manifest.id(), stored, next).addTo(report);
@@ -127,10 +119,7 @@ public final class OldFiles implements Baseline {
 
     /** A cluster that starts empty has nothing to lose. A repository has its own data. */
     private boolean hasNewCluster(Manifest manifest, Resources after) {
-        ResourceId id = new ResourceId(
-                "ElasticCluster",
-                manifest.id().namespace(),
-                manifest.json().at("/spec/clusterRef/name").asText());
+        ResourceId id = manifest.cluster();
         return !ours.containsKey(id)
                 && !ours.containsKey(manifest.id())
                 && !manifest.id().kind().equals("SnapshotRepository")
@@ -198,7 +187,7 @@ public final class OldFiles implements Baseline {
         if (old instanceof ElasticCluster) {
             return report;
         }
-        ResourceReportBuilder warned = ResourceReportBuilder.builder(report);
+        ResourceReportBuilder warned = report.with();
         for (Violation later : CrdCheck.ofChange(earlier.json(), STARTED, manifest.json())) {
             warned.addWarnings(new PreviewFinding(later.type().name(), later.message() + " (only if it has started)"));
         }

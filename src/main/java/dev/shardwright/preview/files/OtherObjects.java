@@ -9,11 +9,9 @@ import dev.shardwright.preview.Placeholders;
 import dev.shardwright.preview.ResourceId;
 import dev.shardwright.preview.ResourceReport;
 import dev.shardwright.preview.ResourceReport.Change;
-import dev.shardwright.preview.ResourceReportBuilder;
 import dev.shardwright.preview.schema.Spelling;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What changed objects of other products do to the resources that name them. */
 final class OtherObjects {
@@ -36,22 +34,28 @@ final class OtherObjects {
                 report = misspelled(report, reference);
             } else if (!old.isEmpty() && next.isEmpty()) {
                 report = removed(report, reference, old.getFirst().id());
-            } else if (old.isEmpty() && !next.isEmpty() && plain.change() == Change.UNCHANGED && reference.kind().matches("Secret|ConfigMap")) {
-                report = report.notJudging(reference.field() + ": " + next.getFirst().id() + " is new in the files, and can replace other values");
-            } else if (plain.change() != Change.NEW && !user.targets(reference, changed).isEmpty()) {
+            } else if (old.isEmpty()
+                    && !next.isEmpty()
+                    && plain.change() == Change.UNCHANGED
+                    && reference.kind().matches("Secret|ConfigMap")) {
+                report = report.notJudging(reference.field() + ": "
+                        + next.getFirst().id() + " is new in the files, and can replace other values");
+            } else if (plain.change() != Change.NEW
+                    && !user.targets(reference, changed).isEmpty()) {
                 report = edited(report, reference, old, next, user);
             }
         }
         Set<String> variables = plain.change() == Change.NEW ? Set.of() : Placeholders.in(user.json());
+        Surroundings surroundings = new Surroundings(user, before);
         for (Manifest other : changed) {
             if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
                 return report.unknown("the values of its placeholders: " + other.id() + " has changed");
             }
-            if (leadsTo(other, user) && before.contains(other)) {
-                Reference whole = new Reference("", other.id().kind(), "", other.id().name(), List.of(), Use.POD);
-                if (!new UsedContent(user.targets(whole, after), whole).equalsThatOf(new UsedContent(List.of(other), whole))) {
-                    return report.notJudging("whether clients still reach it: " + other.id() + " is changed or removed");
-                }
+            if (surroundings.affectsTraffic(other) && differs(other.id())) {
+                report = report.notJudging(
+                        "whether its connections still work: " + other.id() + " is new, changed or removed");
+            } else if (surroundings.isSuppliedBy(other) && differs(other.id())) {
+                report = report.notJudging("it can depend on " + other.id() + ", which is changed or removed");
             }
             if (user.id().namespace().isEmpty()
                     && other.id().kind().equals("Namespace")
@@ -62,11 +66,8 @@ final class OtherObjects {
         return report;
     }
 
-    /** The Services of a resource begin with its name, and its pods have that in a label. */
-    private static boolean leadsTo(Manifest other, Manifest user) {
-        return user.id().kind().matches("ElasticCluster|Kibana")
-                && other.id().kind().matches("Ingress|.*Route|.*Service|.*NetworkPolicy")
-                && other.json().path("spec").toString().matches(".*\"" + Pattern.quote(user.id().name()) + "[-\"].*");
+    private boolean differs(ResourceId id) {
+        return !UsedContent.of(id, after).equalsThatOf(UsedContent.of(id, before));
     }
 
     private ResourceReport misspelled(ResourceReport report, Reference reference) {
@@ -83,25 +84,26 @@ final class OtherObjects {
     private static ResourceReport removed(ResourceReport report, Reference reference, ResourceId target) {
         String what = reference.field() + ": " + target + " leaves the files";
         if (target.kind().equals("Namespace") && report.id().kind().equals("ElasticCluster")) {
-            return ResourceReportBuilder.builder(report)
-                    .notes(List.of())
-                    .build()
-                    .losing(List.of(new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims")));
+            Loss claims = new Loss(Loss.Of.volumes, "its Namespace is deleted, with all volume claims");
+            return report.with().notes(List.of()).addLosses(claims).build();
         }
         if (target.kind().equals("PersistentVolumeClaim")) {
-            return report.losing(List.of(new Loss(Loss.Of.volumes, what + ", and is deleted with its last pod")));
+            return report.losing(new Loss(Loss.Of.volumes, what + ", and is deleted with its last pod"));
         }
-        return report.change() == Change.DELETED && !target.kind().equals("Namespace") ? report : report.notJudging(what);
+        return report.change() == Change.DELETED && !target.kind().equals("Namespace")
+                ? report
+                : report.notJudging(what);
     }
 
     private ResourceReport edited(
             ResourceReport report, Reference reference, List<Manifest> old, List<Manifest> next, Manifest user) {
-        UsedContent was = new UsedContent(old, reference);
-        UsedContent is = new UsedContent(next, reference);
+        UsedContent was = new UsedContent(old, reference.keys());
+        UsedContent is = new UsedContent(next, reference.keys());
         ResourceId target = next.getFirst().id();
         boolean restarts = reference.use() == Use.RESTART;
         if (restarts && !is.equalsThatOf(was) && !(next.size() == 1 && isCompared(next.getFirst(), user))) {
-            return report.unknown("whether pods restart: they do if the changed " + target + " gives them other values");
+            return report.unknown(
+                    "whether pods restart: they do if the changed " + target + " gives them other values");
         }
         return (restarts ? is.hasKeysOf(was) : is.keeps(was))
                 ? report
@@ -110,14 +112,10 @@ final class OtherObjects {
 
     /** Whether the plan for the pods has seen the values of a Secret. */
     private boolean isCompared(Manifest secret, Manifest user) {
-        ResourceId cluster = new ResourceId(
-                "ElasticCluster",
-                user.id().namespace(),
-                user.json().at("/spec/clusterRef/name").asText());
         return secret.isSecret()
                 && ManifestSecret.read(secret).isPresent()
                 && secret.id().namespace().equals(user.id().namespace())
                 && (Set.of("ElasticCluster", "Kibana").contains(user.id().kind())
-                        || after.stream().anyMatch(other -> other.id().equals(cluster)));
+                        || after.stream().anyMatch(other -> other.id().equals(user.cluster())));
     }
 }

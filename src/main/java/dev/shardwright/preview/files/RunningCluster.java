@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** The objects and the status that a cluster has after the operator has applied its spec, as input for the planner. */
 final class RunningCluster {
@@ -67,11 +68,9 @@ final class RunningCluster {
     }
 
     static List<String> nodes(ElasticCluster cluster, NodePool pool) {
-        List<String> nodes = new ArrayList<>();
-        for (int ordinal = 0; ordinal < pool.replicas(); ordinal++) {
-            nodes.add(Names.node(cluster.getMetadata().getName(), pool.name(), ordinal));
-        }
-        return nodes;
+        return IntStream.range(0, pool.replicas())
+                .mapToObj(ordinal -> Names.node(cluster.getMetadata().getName(), pool.name(), ordinal))
+                .toList();
     }
 
     /** The parts of the status that the rules of the CRD and of the planner read. */

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.kubernetes.references.Reference;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.ManifestSecret;
+import dev.shardwright.preview.ResourceId;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -24,36 +24,45 @@ final class UsedContent {
                     + "|\\w+/(apiVersion|type|allowVolumeExpansion|(sops|status|spec/resources)/.*"
                     + "|spec/(refreshInterval|renewBefore|duration))");
 
-    private static final Pattern FOR_PODS = Pattern.compile("/enforce|istio|inject|node-selector|amazonaws|gke[.]io|azure");
+    private static final Pattern FOR_PODS =
+            Pattern.compile("/enforce|istio|inject|node-selector|amazonaws|gke[.]io|azure");
     private static final Pattern KEY = Pattern.compile("\\w+/(?:data|stringData|binaryData|spec/encryptedData)/(.*)");
     private static final Pattern LINES = Pattern.compile(".*/(users|users_roles|roles[.]yml|.*[.](crt|pem))");
 
     private final Map<String, String> values = new HashMap<>();
-    private final Reference reference;
+    private final List<String> keys;
 
-    UsedContent(List<Manifest> objects, Reference reference) {
-        this.reference = reference;
+    /** @param keys those that are used; empty for all */
+    UsedContent(List<Manifest> objects, List<String> keys) {
+        this.keys = keys;
         for (Manifest object : objects) {
             ObjectNode json = object.json().deepCopy();
             if (object.isSecret()) {
                 ManifestSecret.read(object).ifPresent(secret -> {
                     json.remove("stringData");
                     ObjectNode data = json.putObject("data");
-                    secret.getData().forEach((key, value) -> data.put(key, new String(Base64.getDecoder().decode(value), ISO_8859_1)));
+                    secret.getData()
+                            .forEach((key, value) ->
+                                    data.put(key, new String(Base64.getDecoder().decode(value), ISO_8859_1)));
                 });
             }
             add(object.id().kind(), json);
             values.put("in " + object.id().namespace(), "");
             // With these, a Namespace or a ServiceAccount changes which pods start, and how.
-            values.put("for pods", Stream.of("labels", "annotations")
+            String forPods = Stream.of("labels", "annotations")
                     .flatMap(part -> json.path("metadata").path(part).propertyStream())
                     .filter(entry -> FOR_PODS.matcher(entry.getKey()).find())
                     .map(entry -> entry.getKey() + "=" + entry.getValue())
                     .sorted()
-                    .collect(Collectors.joining(",")));
+                    .collect(Collectors.joining(","));
+            values.put("for pods", forPods);
             // A template of an ExternalSecret replaces all other keys.
             values.put("template", json.at("/spec/target/template/data").toString());
         }
+    }
+
+    static UsedContent of(ResourceId id, List<Manifest> all) {
+        return new UsedContent(all.stream().filter(one -> one.id().equals(id)).toList(), List.of());
     }
 
     private void add(String path, JsonNode value) {
@@ -62,8 +71,10 @@ final class UsedContent {
             add(path + "/" + i, value.get(i));
         }
         Matcher key = KEY.matcher(path);
-        boolean isSelected = reference.keys().isEmpty() || !key.matches() || reference.keys().contains(key.group(1));
-        if (value.isValueNode() && isSelected && !WITHOUT_EFFECT.matcher(path).matches()) {
+        boolean isSelected = keys.isEmpty() || !key.matches() || keys.contains(key.group(1));
+        // An empty rule or selector stands for everything.
+        boolean isValue = value.isValueNode() || (value.isObject() && value.isEmpty() && path.contains("/spec/"));
+        if (isValue && isSelected && !WITHOUT_EFFECT.matcher(path).matches()) {
             values.merge(path, value.asText(), (one, other) -> one.equals(other) ? one : one + '\0' + other);
         }
     }

@@ -48,7 +48,8 @@ public record KibanaChange(KibanaState before, KibanaState after) {
         List<PreviewFinding> problems = after.check(running).problems(after.secureSettings()).stream()
                 .map(PreviewFinding::of)
                 .toList();
-        report.addProblems(problems).nodes(before.map(old -> spec(old).replicas()).orElse(0));
+        report.addProblems(problems)
+                .nodes(before.map(old -> spec(old).replicas()).orElse(0));
         if (!problems.isEmpty() || (before.isEmpty() && !isNew)) {
             return;
         }
@@ -96,7 +97,8 @@ public record KibanaChange(KibanaState before, KibanaState after) {
         }
         String revision = revision(before);
         ObjectNode old = JSON.valueToTree(spec(before));
-        for (SpecField field : SpecField.spec("Kibana", old, JSON.valueToTree(spec(after))).parts()) {
+        for (SpecField field :
+                SpecField.spec("Kibana", old, JSON.valueToTree(spec(after))).parts()) {
             if (!revision(withField(field.name())).equals(revision)) {
                 causes.add(field.path() + ": changed");
             }

@@ -67,14 +67,12 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
 
     /** A client-side apply writes the annotation. After a server-side one, it is left over or only kept up to date. */
     private static boolean isClientSide(List<JsonNode> entries, JsonNode other) {
+        String time = other.path("time").asText();
         return entries.stream()
                 .filter(entry -> !isApply(entry))
                 .filter(entry -> entry.at("/fieldsV1/f:metadata/f:annotations").has("f:" + LAST_APPLIED))
-                .anyMatch(entry -> size(entry) > size(other)
-                        || entry.path("time")
-                                        .asText()
-                                        .compareTo(other.path("time").asText())
-                                > 0);
+                .anyMatch(entry ->
+                        size(entry) > size(other) || entry.path("time").asText().compareTo(time) > 0);
     }
 
     private static boolean isApply(JsonNode entry) {

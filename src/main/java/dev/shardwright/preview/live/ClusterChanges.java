@@ -25,21 +25,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Says what the plan for a changed spec does to the nodes, why, and what blocks it. It has no side effects. */
-public record ClusterChanges(Optional<Forecast> before, Forecast after, Outlook outlook, ResourceReportBuilder findings) {
+public record ClusterChanges(Forecast after, Outlook outlook, ResourceReportBuilder findings) {
     private static final int NAMED = 5;
 
     /** @param before the plan for the current spec; empty if there is none, or if it is not known */
-    public static void describe(Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, ResourceReportBuilder findings) {
+    public static void describe(
+            Optional<Forecast> before, Forecast after, PoolChanges.Causes causes, ResourceReportBuilder findings) {
         Outlook outlook = Outlook.of(after.cluster(), after.seen(), after.plan(), after.now());
-        ClusterChanges changes = new ClusterChanges(before, after, outlook, findings);
-        changes.pools(causes);
+        ClusterChanges changes = new ClusterChanges(after, outlook, findings);
+        changes.pools(before, causes);
         changes.problems();
         changes.obstacles();
         changes.trials();
         changes.volumes();
     }
 
-    private void pools(PoolChanges.Causes causes) {
+    private void pools(Optional<Forecast> before, PoolChanges.Causes causes) {
         findings.addPools(new PoolChanges(before, after, outlook.drains(), causes).list());
         findings.nodes((int) after.plan().nodes().stream()
                 .filter(node -> node.view().pod().isPresent())
@@ -136,11 +137,12 @@ public record ClusterChanges(Optional<Forecast> before, Forecast after, Outlook 
         List<NodePlan> nodes = after.plan().nodes();
         VolumeSizes.shrunk(after.cluster(), after.seen(), nodes)
                 .ifPresent(problem -> findings.addProblems(PreviewFinding.of(problem.reason(), problem.message())));
-        List<VolumeSizes.Growth> growing = VolumeSizes.growing(after.cluster(), after.seen(), nodes);
+        List<String> growing = VolumeSizes.growing(after.cluster(), after.seen(), nodes).stream()
+                .map(VolumeSizes.Growth::text)
+                .toList();
         if (!growing.isEmpty()) {
             findings.addNotes("volumes grow: "
-                    + ShortList.of(
-                            growing.stream().map(VolumeSizes.Growth::text).toList(), NAMED)
+                    + ShortList.of(growing, NAMED)
                     + ". A node restarts only if its storage driver cannot enlarge a mounted volume");
         }
     }

@@ -17,7 +17,7 @@ import dev.shardwright.preview.explain.RestartCauses;
 import dev.shardwright.preview.explain.UpdateNotes;
 import dev.shardwright.preview.live.ApiServer.DeniedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,13 +39,18 @@ final class ClusterPreview {
     private Optional<String> denied = Optional.empty();
 
     /** Can throw a DeniedException, like {@link #run}, if the user may not read the objects of the cluster. */
-    ClusterPreview(Optional<ClusterSpec> before, ClusterSpec after, Installation installation, ResourceReportBuilder findings) {
+    ClusterPreview(
+            Optional<ClusterSpec> before,
+            ClusterSpec after,
+            Installation installation,
+            ResourceReportBuilder findings) {
         this.before = before;
         this.after = after;
         this.installation = installation;
         this.findings = findings;
+        String name = after.asked().getMetadata().getName();
         this.zones = after.files().live().list(ConfigMap.class, after.asked()).stream()
-                .filter(map -> map.getMetadata().getName().equals(Names.zones(name())))
+                .filter(map -> map.getMetadata().getName().equals(Names.zones(name)))
                 .findFirst()
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
@@ -53,7 +58,7 @@ final class ClusterPreview {
 
     /** Adds the changes of the nodes to the findings, and returns the plan for the changed spec. */
     Forecast run(KubernetesClient client) {
-        Observation found = observe(after, Map.of(), ElasticsearchReading.NONE);
+        Observation found = new ReadState(Map.of(), zones, ElasticsearchReading.NONE).observe(after);
         Optional<ClusterSecrets> oldSecrets;
         ClusterSecrets secrets;
         try {
@@ -95,18 +100,14 @@ final class ClusterPreview {
         return changes ? OptionalInt.of(current.orElse(0) + 1) : current;
     }
 
-    private Observation observe(ClusterSpec spec, Map<String, Optional<Secret>> named, ElasticsearchReading reading) {
-        return new ReadState(named, zones, reading)
-                .observe(spec.asked(), spec.files().live());
-    }
-
     private Forecast plan(ClusterSpec spec, ClusterSecrets secrets, ElasticsearchReading reading) {
-        Observation found = observe(spec, secrets.named(), reading);
+        Observation found = new ReadState(secrets.named(), zones, reading).observe(spec);
         return Forecast.of(spec.draft(found), found, secrets.keystore(), Instant.now());
     }
 
     private ElasticsearchReading poll(Forecast forecast, ClusterSecrets secrets, KubernetesClient client) {
-        if (RunningNode.toAsk(forecast.seen().pods()).isEmpty()) {
+        List<Pod> pods = RunningNode.toAsk(forecast.seen().pods());
+        if (pods.isEmpty()) {
             return ElasticsearchReading.withoutNodes();
         }
         if (denied.isPresent()) {
@@ -114,11 +115,12 @@ final class ClusterPreview {
         }
         ElasticCluster running = before.orElse(after).asked();
         Credentials credentials = secrets.access().orElseThrow();
-        return ElasticsearchReading.of(
-                forecast,
-                nodes -> credentials.target(running, nodes),
+        return ElasticsearchReading.forwarded(
+                running.getMetadata(),
+                pods,
                 client,
-                after.files().api());
+                nodes -> ElasticsearchReading.read(forecast, credentials.target(running, nodes)),
+                ElasticsearchReading::failed);
     }
 
     private void describeSecrets(ClusterSecrets secrets, Optional<Forecast> current, Forecast changed) {
@@ -167,7 +169,8 @@ final class ClusterPreview {
             return;
         }
         if (installation.isKnown()) {
-            findings.addProblems(PreviewFinding.of(ConditionReason.NotAllowed, KubernetesNodes.notAllowed(key, installation.zoneKeys())));
+            findings.addProblems(PreviewFinding.of(
+                    ConditionReason.NotAllowed, KubernetesNodes.notAllowed(key, installation.zoneKeys())));
         } else {
             findings.addUnchecked(
                     "whether the operator allows the zone key " + key + " (ZONE_KEYS): its Deployment cannot be read");
@@ -186,9 +189,5 @@ final class ClusterPreview {
             findings.addUnchecked("whether the pending restarts are real: the status has none. Use the command of"
                     + " the operator's version");
         }
-    }
-
-    private String name() {
-        return after.asked().getMetadata().getName();
     }
 }

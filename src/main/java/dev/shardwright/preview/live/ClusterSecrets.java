@@ -29,15 +29,12 @@ record ClusterSecrets(Map<String, Optional<Secret>> named, Forecast.Keystore key
     static ClusterSecrets read(ClusterSpec spec, Observation found, boolean reload, Instant now) {
         Map<String, Optional<Secret>> named = new HashMap<>();
         spec.secrets().forEach(name -> named.put(name, spec.files().secret(name)));
-        Observation seen = new ReadState(named, found.zones(), ElasticsearchReading.NONE)
-                .observe(spec.asked(), spec.files().live());
+        Observation seen = new ReadState(named, found.zones(), ElasticsearchReading.NONE).observe(spec);
         EffectiveSpec.Draft draft = spec.draft(seen);
         ElasticCluster cluster = draft.cluster();
         NamespaceObjects live = spec.files().live();
-        Optional<Secret> keystore = live.own(
-                Secret.class,
-                cluster,
-                Names.secureSettings(cluster.getMetadata().getName()));
+        String name = cluster.getMetadata().getName();
+        Optional<Secret> keystore = live.own(Secret.class, cluster, Names.secureSettings(name));
         Credentials credentials = new CredentialsManager()
                 .reconcile(
                         draft.forCertificates(service -> Optional.empty()),

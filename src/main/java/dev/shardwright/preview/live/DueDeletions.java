@@ -30,7 +30,7 @@ import java.util.function.Function;
 
 /** Names the snapshots and indices that a changed resource deletes now, by the plans of the operator. */
 record DueDeletions(
-        LiveNamespace namespace, KubernetesClient client, Function<String, Optional<ClusterSpec>> clusters) {
+        LiveNamespace namespace, KubernetesClient client, Function<ClusterRef, Optional<ClusterSpec>> clusters) {
     ResourceReport addTo(ResourceReport report, DryRun run) {
         try {
             if (run.is(SnapshotSchedule.class)) {
@@ -59,15 +59,13 @@ record DueDeletions(
     }
 
     private ResourceReport indices(ResourceReport report, IndexLifecycleSpec spec) {
-        Optional<ClusterSpec> found =
-                Optional.ofNullable(spec.clusterRef()).map(ClusterRef::name).flatMap(clusters);
+        Optional<ClusterSpec> found = clusters.apply(spec.clusterRef());
         if (found.isEmpty()) {
             return unnamed(
                     report, "its cluster is external, or was not found. With spec.dryRun: true, the status names them");
         }
         ElasticCluster cluster = found.get().asked();
-        Observation seen = new ReadState(Map.of(), Map.of(), ElasticsearchReading.NONE)
-                .observe(cluster, namespace.files().live());
+        Observation seen = new ReadState(Map.of(), Map.of(), ElasticsearchReading.NONE).observe(found.get());
         List<Pod> pods = RunningNode.toAsk(seen.pods());
         if (pods.isEmpty()) {
             return unnamed(report, "no node runs");
@@ -79,7 +77,6 @@ record DueDeletions(
                 cluster.getMetadata(),
                 pods,
                 client,
-                namespace.files().api(),
                 nodes -> named(report, Loss.Of.indices, expired(spec, access.target(cluster, nodes))),
                 why -> unnamed(report, why));
     }
@@ -94,7 +91,7 @@ record DueDeletions(
     }
 
     private static ResourceReport named(ResourceReport report, Loss.Of of, List<String> names) {
-        return names.isEmpty() ? report : report.losing(List.of(new Loss(of, "due for deletion now", names)));
+        return names.isEmpty() ? report : report.losing(new Loss(of, "due for deletion now", names));
     }
 
     private static ResourceReport unnamed(ResourceReport report, String why) {

@@ -49,33 +49,16 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
                 Optional.of(new UpgradeReading(Instant.now(), Instant.EPOCH, none)));
     }
 
-    /**
-     * Reads what the rules need for this plan.
-     *
-     * @param target adds the credentials and the trust to the addresses of nodes
-     */
-    static ElasticsearchReading of(
-            Forecast forecast, Function<List<Endpoint>, Target> target, KubernetesClient client, ApiServer api) {
-        return forwarded(
-                forecast.cluster().getMetadata(),
-                RunningNode.toAsk(forecast.seen().pods()),
-                client,
-                api,
-                nodes -> read(forecast, target.apply(nodes)),
-                ElasticsearchReading::failed);
-    }
-
     /** Asks through port-forwards to at least one pod. */
     static <T> T forwarded(
             ObjectMeta cluster,
             List<Pod> pods,
             KubernetesClient client,
-            ApiServer api,
             Function<List<Endpoint>, T> ask,
             Function<String, T> failed) {
         try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
-            api.requirePortForward(
-                    cluster.getNamespace(), pods.getFirst().getMetadata().getName());
+            String first = pods.getFirst().getMetadata().getName();
+            new ApiServer(client).requirePortForward(cluster.getNamespace(), first);
             List<Endpoint> nodes = new ArrayList<>();
             for (Pod pod : pods) {
                 RunningNode.endpointOf(cluster.getName(), pod)
@@ -91,7 +74,8 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
         }
     }
 
-    private static ElasticsearchReading read(Forecast forecast, Target target) {
+    /** Reads what the rules need for this plan. */
+    static ElasticsearchReading read(Forecast forecast, Target target) {
         // This can take minutes, and the rules accept only shards that were read a moment ago.
         Optional<UpgradeReading> upgrade = Optional.empty();
         if (UpgradeRule.needsFacts(

@@ -2,9 +2,13 @@ package dev.shardwright.preview.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConditionReason;
+import dev.shardwright.kubernetes.references.Reference;
 import dev.shardwright.preview.Manifest;
 import dev.shardwright.preview.ManifestSecret;
+import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.ResourceId;
+import dev.shardwright.preview.ResourceReportBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -46,6 +50,22 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
                         || ManifestSecret.read(manifest).isEmpty())
                 .map(Manifest::id)
                 .findFirst();
+    }
+
+    /** Checks that the Secrets exist that the operator reads for a resource. The planner does this for a cluster. */
+    void checkSecretsOf(Manifest resource, ResourceReportBuilder findings) {
+        for (Reference reference : resource.references()) {
+            String name = reference.name();
+            boolean isRead = reference.kind().equals("Secret") && reference.use() != Reference.Use.POD;
+            try {
+                if (isRead && !mayChangeSecret(name) && secret(name).isEmpty()) {
+                    String why = ": there is no Secret " + name + " in this namespace: create it, or correct the name";
+                    findings.addProblems(PreviewFinding.of(ConditionReason.SecretMissing, reference.field() + why));
+                }
+            } catch (ApiServer.DeniedException e) {
+                findings.addUnchecked("the Secret " + name + ": " + e.getMessage());
+            }
+        }
     }
 
     static boolean mayConcernPods(Manifest manifest) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The Kubernetes cluster of the user's kubeconfig. */
-public final class LiveCluster implements Baseline {
+public final class LiveCluster implements Baseline, AutoCloseable {
     private final KubernetesClient client;
     private final ApiServer api;
     private final String namespace;
@@ -30,7 +30,7 @@ public final class LiveCluster implements Baseline {
     }
 
     /** @throws PreviewFailedException if the kubeconfig names no cluster to use */
-    public static Baseline connect(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
+    public static LiveCluster connect(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
         try {
             KubernetesClient client =
                     new Kubeconfig(kubeconfig, context).connect("preview", ClientJson.serialization());
@@ -40,7 +40,7 @@ public final class LiveCluster implements Baseline {
         }
     }
 
-    @Override
+    /** The namespace of a manifest that names none. */
     public String defaultNamespace() {
         return namespace;
     }

@@ -71,7 +71,7 @@ final class NamespacePreview {
         }
         for (DryRun run : namespace.runs()) {
             if (!run.is(ElasticCluster.class)) {
-                References.check(run, namespace);
+                run.after().ifPresent(json -> namespace.files().checkSecretsOf(asFile(json), run.findings()));
             }
             reports.add(report(run));
         }
@@ -106,10 +106,14 @@ final class NamespacePreview {
             kibana(run);
         }
         ResourceReport report = run.findings().build();
-        if (run.after().isEmpty() || run.change() == Change.UNCHANGED || !report.problems().isEmpty()) {
+        if (run.after().isEmpty()
+                || run.change() == Change.UNCHANGED
+                || !report.problems().isEmpty()) {
             return report;
         }
-        return new DueDeletions(namespace, client, this::runningCluster).addTo(judged(report, run), run);
+        Function<ClusterRef, Optional<ClusterSpec>> running =
+                name -> clusterOf(name).flatMap(this::clusterBefore);
+        return new DueDeletions(namespace, client, running).addTo(judged(report, run), run);
     }
 
     private ResourceReport judged(ResourceReport report, DryRun run) {
@@ -130,13 +134,6 @@ final class NamespacePreview {
         }
         return new VerdictRule(run.id(), before, after)
                 .addTo(denied.isEmpty() ? report : report.unknown("the templates of others: " + denied.getFirst()));
-    }
-
-    private Optional<ClusterSpec> runningCluster(String name) {
-        return namespace.known(ElasticCluster.class, denied -> {}).stream()
-                .filter(run -> run.id().name().equals(name))
-                .findFirst()
-                .flatMap(this::clusterBefore);
     }
 
     private void cluster(DryRun run) {
@@ -194,7 +191,7 @@ final class NamespacePreview {
     /** Compares the specs before and after a dry run, as a preview without a cluster does. */
     private void compareSpecs(DryRun run) {
         List<Manifest> old = run.before().stream().map(this::asFile).toList();
-        ResourceReport report = OldFiles.of(old, namespace.name(), Instant.now())
+        ResourceReport report = OldFiles.of(old, Instant.now())
                 .compare(List.of(asFile(run.after().orElseThrow())))
                 .getFirst();
         ResourceReportBuilder findings = run.findings().addProblems(report.problems());
@@ -253,7 +250,7 @@ final class NamespacePreview {
         return spec.secureSettings().stream()
                         .map(SecureSettingsRef::secretName)
                         .anyMatch(namespace.files()::mayChangeSecret)
-                || clusterOf(spec)
+                || clusterOf(spec.clusterRef())
                         .filter(cluster -> cluster.change() != Change.UNCHANGED)
                         .isPresent();
     }
@@ -264,11 +261,12 @@ final class NamespacePreview {
                 .before(run, Kibana.class)
                 .map(old -> new KibanaState(
                         old,
-                        clusterOf(old.getSpec()).flatMap(cluster -> namespace.before(cluster, ElasticCluster.class)),
+                        clusterOf(old.getSpec().clusterRef())
+                                .flatMap(cluster -> namespace.before(cluster, ElasticCluster.class)),
                         name -> kibanaSecret(name, namespace.withoutFiles(), run.findings())));
         KibanaState after = new KibanaState(
                 kibana,
-                clusterOf(kibana.getSpec())
+                clusterOf(kibana.getSpec().clusterRef())
                         .flatMap(DryRun::after)
                         .map(json -> api.typed(json, ElasticCluster.class))
                         .or(() -> before.flatMap(KibanaState::cluster)),
@@ -295,10 +293,10 @@ final class NamespacePreview {
         return Optional.empty();
     }
 
-    /** {@link References} reports it if the user may not list clusters. */
-    private Optional<DryRun> clusterOf(KibanaSpec kibana) {
+    /** Also empty if the user may not list clusters. */
+    private Optional<DryRun> clusterOf(ClusterRef name) {
         return namespace.known(ElasticCluster.class, denied -> {}).stream()
-                .filter(run -> new ClusterRef(run.id().name()).equals(kibana.clusterRef()))
+                .filter(run -> new ClusterRef(run.id().name()).equals(name))
                 .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.preview.live;
 
+import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.Storage;
 import dev.shardwright.cluster.observation.VolumeClaims;
@@ -82,15 +83,12 @@ final class Quotas {
 
     /** The claims of removed nodes are kept. */
     private static BigDecimal ofVolumes(String resource, Forecast forecast) {
+        ElasticClusterSpec spec = forecast.cluster().getSpec();
         return forecast.plan().nodes().stream()
                 .filter(node -> node.intent() != Intent.Remove)
                 .map(node -> ofVolume(
                         resource,
-                        forecast.cluster()
-                                .getSpec()
-                                .pool(node.pool())
-                                .orElseThrow()
-                                .storage(),
+                        spec.pool(node.pool()).orElseThrow().storage(),
                         node.view().claim()))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }

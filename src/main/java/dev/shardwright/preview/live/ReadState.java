@@ -27,6 +27,10 @@ import java.util.Optional;
 public record ReadState(Map<String, Optional<Secret>> secrets, Map<String, String> zones, ElasticsearchReading reading)
         implements ExternalState {
 
+    Observation observe(ClusterSpec spec) {
+        return observe(spec.asked(), spec.files().live());
+    }
+
     public Observation observe(ElasticCluster cluster, Children objects) {
         return new Observer(objects, this, new PendingDeletions()).observe(cluster);
     }

@@ -44,9 +44,9 @@ final class TextPreview {
             if (pool.causes().isEmpty()) {
                 lines.add(start.stripTrailing());
             }
-            for (int i = 0; i < pool.causes().size(); i++) {
-                lines.add((i == 0 ? start : " ".repeat(start.length()))
-                        + pool.causes().get(i));
+            for (String cause : pool.causes()) {
+                lines.add(start + cause);
+                start = " ".repeat(start.length());
             }
         }
         return lines;

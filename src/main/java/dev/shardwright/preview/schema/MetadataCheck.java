@@ -1,6 +1,7 @@
 package dev.shardwright.preview.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,22 +9,8 @@ import java.util.regex.Pattern;
 
 /** Checks the metadata of a resource. The API server does that for all kinds, so a CRD has no schema for it. */
 record MetadataCheck(List<Violation> found) {
-    private static final List<String> FIELDS = List.of(
-            "name",
-            "namespace",
-            "labels",
-            "annotations",
-            "generateName",
-            "finalizers",
-            "ownerReferences",
-            "uid",
-            "resourceVersion",
-            "generation",
-            "creationTimestamp",
-            "deletionTimestamp",
-            "deletionGracePeriodSeconds",
-            "managedFields",
-            "selfLink");
+    private static final List<String> FIELDS =
+            List.copyOf(PodFields.fields(ObjectMeta.class).keySet());
 
     private static final String WORD = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
     private static final String DOMAIN = WORD + "([.]" + WORD + ")*";

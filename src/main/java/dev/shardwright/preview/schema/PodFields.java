@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,22 +27,11 @@ public final class PodFields {
 
     public static List<Violation> unknown(JsonNode resource) {
         List<Violation> found = new ArrayList<>();
-        find(resource.path("spec"), Kinds.schema(resource).at("/properties/spec"), "spec", found);
+        SpecField.spec(resource.path("kind").asText(), MissingNode.getInstance(), resource.path("spec"))
+                .leaves()
+                .filter(field -> field.name().endsWith("podTemplate"))
+                .forEach(field -> check(field.after(), TEMPLATE, field.path(), found));
         return found;
-    }
-
-    private static void find(JsonNode value, JsonNode schema, String path, List<Violation> found) {
-        for (int i = 0; value.isArray() && i < value.size(); i++) {
-            find(value.get(i), schema.path("items"), Schemas.pathOf(path, schema, value.get(i), i), found);
-        }
-        for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
-            String name = field.getKey();
-            if (name.equals("podTemplate")) {
-                check(value.path(name), TEMPLATE, Schemas.pathOf(path, name), found);
-            } else if (value.has(name)) {
-                find(value.get(name), field.getValue(), Schemas.pathOf(path, name), found);
-            }
-        }
     }
 
     private static void check(JsonNode value, JavaType type, String path, List<Violation> found) {
@@ -69,12 +60,15 @@ public final class PodFields {
         }
     }
 
-    private static Map<String, JavaType> fields(JavaType type) {
+    /** The fields of a type of Kubernetes. */
+    static Map<String, JavaType> fields(Type type) {
         Map<String, JavaType> fields = new TreeMap<>();
-        for (BeanPropertyDefinition field :
-                JSON.getSerializationConfig().introspect(type).findProperties()) {
+        for (BeanPropertyDefinition field : JSON.getSerializationConfig()
+                .introspect(JSON.constructType(type))
+                .findProperties()) {
             fields.put(field.getName(), field.getPrimaryType());
         }
+        fields.remove("additionalProperties");
         return fields;
     }
 }

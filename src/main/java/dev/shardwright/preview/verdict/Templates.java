@@ -54,9 +54,8 @@ record Templates(ObjectNode declared) {
     /** The patterns of a template and their overlaps with others. Each stands for the names that it matches. */
     private Stream<String> names(Templates old, String template) {
         return Stream.concat(old.patterns(template).stream(), patterns(template).stream())
-                .flatMap(own -> templates()
-                        .flatMap(other -> patterns(other).stream())
-                        .flatMap(other -> overlaps(own, other)))
+                .flatMap(own ->
+                        templates().flatMap(other -> patterns(other).stream()).flatMap(other -> overlaps(own, other)))
                 .distinct();
     }
 
@@ -85,8 +84,10 @@ record Templates(ObjectNode declared) {
             addValues(declared.path("componentTemplates").path(name), values);
         }
         addValues(template, values);
-        String retention = values.getOrDefault("data_retention", declared.nullNode()).asText(NEVER);
-        String name = values.getOrDefault("index.lifecycle.name", declared.nullNode()).asText(null);
+        String retention =
+                values.getOrDefault("data_retention", declared.nullNode()).asText(NEVER);
+        String name =
+                values.getOrDefault("index.lifecycle.name", declared.nullNode()).asText(null);
         JsonNode phases = declared.path("lifecyclePolicies").path(name).findPath("phases");
         if (name == null || phases.isMissingNode() || !retention.equals(NEVER)) {
             return new Expiry(name == null ? retention : "policy " + name + " or " + retention, "");

@@ -92,7 +92,10 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
         return switch (direction) {
             case "same" ->
                 old.toString().equals(now.toString())
-                        || (hasAll && hadAll && field.schema().has("items") && old.path(0).isTextual());
+                        || (hasAll
+                                && hadAll
+                                && field.schema().has("items")
+                                && old.path(0).isTextual());
             case "added" -> old.isMissingNode();
             case "removed" -> now.isMissingNode();
             case "raised" -> Order.isAtLeast(now.asText(), old.asText());
@@ -134,7 +137,8 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
     /** How many minutes the snapshots reach back that retention keeps. */
     private long history(Map<ResourceId, JsonNode> side) {
         int count = spec(side).at("/retention/maxCount").asInt();
-        long interval = RetentionPreview.minutesPerRun(spec(side).path("schedule").asText());
+        long interval =
+                RetentionPreview.minutesPerRun(spec(side).path("schedule").asText());
         long age = Order.minutes(spec(side).at("/retention/maxAge").asText());
         long least = spec(side).at("/retention/minCount").asInt() * interval;
         return Math.max(least, count == 0 ? age : Math.min(age, count * interval));
