@@ -119,8 +119,7 @@ final class EckFigures {
         lines.add(failures(id + "-eck", "the same for ECK", eck, restart));
     }
 
-    private static Line failures(
-            String id, String what, List<Run> runs, Function<Turn, Restart> restart) {
+    private static Line failures(String id, String what, List<Run> runs, Function<Turn, Restart> restart) {
         List<Restart> restarts = runs.stream().map(Run::turn).map(restart).toList();
         return Line.of(id, what, restarts.stream().mapToInt(Restart::failed).sum(), "")
                 .detail("runs: "

@@ -75,7 +75,8 @@ final class RestartFigures {
         StringBuilder table = new StringBuilder()
                 .append(row("[an application](applications.md) during restarts", operators, RestartFigures::column))
                 .append(row("---", operators, (style, operator) -> "---"))
-                .append(row("rolling restarts", operators, (style, operator) -> Table.shown(part, RESTARTS + operator)));
+                .append(row(
+                        "rolling restarts", operators, (style, operator) -> Table.shown(part, RESTARTS + operator)));
         for (Row row : ROWS) {
             table.append(row(row.what(), operators, (style, operator) -> Table.shown(part, row.id(style, operator))));
         }

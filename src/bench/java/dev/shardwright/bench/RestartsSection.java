@@ -34,7 +34,8 @@ final class RestartsSection implements Section {
 
     @Override
     public String programs() {
-        return Section.super.programs() + eck().map(eck -> ", ECK " + eck.version()).orElse("");
+        return Section.super.programs()
+                + eck().map(eck -> ", ECK " + eck.version()).orElse("");
     }
 
     private static Optional<EckProgram> eck() {

@@ -22,7 +22,12 @@ final class Sections {
 
     /** With these, a run would take more than 75 minutes. */
     private static List<Section> onlyByName() {
-        return List.of(new ZonesSection(), new ContentSection(), new WatchingSection(), new WideRestartSection(), new RestartsSection());
+        return List.of(
+                new ZonesSection(),
+                new ContentSection(),
+                new WatchingSection(),
+                new WideRestartSection(),
+                new RestartsSection());
     }
 
     private static Stream<Section> all() {

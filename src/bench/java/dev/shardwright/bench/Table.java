@@ -30,7 +30,8 @@ final class Table {
 
     /** The figures for users, followed by the machines of the measurements. */
     static String forUsers(Report report) {
-        String restarts = report.part(Headline.RESTARTS).map(RestartFigures::table).orElse("");
+        String restarts =
+                report.part(Headline.RESTARTS).map(RestartFigures::table).orElse("");
         return againstEck(report) + restarts + headlines(report, Headline.OF_MANUAL) + "\n"
                 + machines(report, Report.Part::machine, Table::name);
     }

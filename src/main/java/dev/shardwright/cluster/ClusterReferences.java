@@ -40,9 +40,11 @@ final class ClusterReferences {
         upgradeSnapshots = new InformerEventSource<>(
                 InformerConfigurations.on(Snapshot.class, ElasticCluster.class)
                         .withLabelSelector(Labels.BEFORE_UPGRADE_OF)
-                        .withSecondaryToPrimaryMapper(snapshot -> Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).stream()
-                                .map(name -> new ResourceID(name, snapshot.getMetadata().getNamespace()))
-                                .collect(Collectors.toSet()))
+                        .withSecondaryToPrimaryMapper(
+                                snapshot -> Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).stream()
+                                        .map(name -> new ResourceID(
+                                                name, snapshot.getMetadata().getNamespace()))
+                                        .collect(Collectors.toSet()))
                         .build(),
                 context);
     }
@@ -58,7 +60,12 @@ final class ClusterReferences {
 
     List<EventSource<?, ElasticCluster>> sources() {
         return List.of(
-                repositories.source(), kibanas.source(), lifecycles.source(), contents.source(), restores.source(), upgradeSnapshots);
+                repositories.source(),
+                kibanas.source(),
+                lifecycles.source(),
+                contents.source(),
+                restores.source(),
+                upgradeSnapshots);
     }
 
     /** The repositories of a cluster, in the order of their priority. */

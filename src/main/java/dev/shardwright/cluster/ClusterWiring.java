@@ -138,7 +138,8 @@ final class ClusterWiring implements AutoCloseable {
         return reconciliation;
     }
 
-    private Plan plan(ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now) {
+    private Plan plan(
+            ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now) {
         List<Problem> problems = new ArrayList<>(known);
         kubernetesNodes
                 .refusal(cluster)

@@ -30,7 +30,8 @@ public final class Reconciliation {
 
     public interface Planning {
         /** The plan. Must have no side effects. */
-        Plan plan(ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now);
+        Plan plan(
+                ElasticCluster cluster, Observation seen, UpgradeSnapshots snapshots, List<Problem> known, Instant now);
     }
 
     /** The resource that gets the result. */
@@ -67,7 +68,8 @@ public final class Reconciliation {
         // Plan.
         List<Problem> known = new ArrayList<>(credentials.problems());
         AwaitedData.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
-        UpgradeSnapshots snapshots = new UpgradeSnapshots(repositories, steps.upgradeSnapshots().apply(asked));
+        UpgradeSnapshots snapshots =
+                new UpgradeSnapshots(repositories, steps.upgradeSnapshots().apply(asked));
         Plan plan = planning.plan(cluster, seen, snapshots, known, now);
 
         // Act.

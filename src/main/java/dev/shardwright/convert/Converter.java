@@ -42,7 +42,9 @@ public final class Converter {
      * @param documents first a Kibana of ECK or a Deployment of Kibana, and then the objects that it can name
      */
     public static Conversion convertKibana(List<JsonNode> documents) {
-        return run(documents, converter -> converter.kibana(converter.input.documents().getFirst(), true));
+        return run(
+                documents,
+                converter -> converter.kibana(converter.input.documents().getFirst(), true));
     }
 
     /** A pod can select those of a later document, so a second pass has the labels that the first one has found. */

@@ -67,8 +67,9 @@ final class InitContainers {
     }
 
     private static void plugins(ClusterDraft cluster, PoolDraft pool, Field init) {
-        List<Matcher> statements =
-                statements(SourcePod.commandLine(init)).stream().map(INSTALL::matcher).toList();
+        List<Matcher> statements = statements(SourcePod.commandLine(init)).stream()
+                .map(INSTALL::matcher)
+                .toList();
         if (statements.isEmpty() || !statements.stream().allMatch(Matcher::matches)) {
             return;
         }

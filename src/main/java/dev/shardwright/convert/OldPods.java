@@ -19,7 +19,8 @@ record OldPods(Field document, ObjectNode resource, List<PodGroup> groups, Set<S
     static OldPods of(ClusterDraft cluster, Field document) {
         List<PodGroup> groups =
                 cluster.pools().stream().map(pool -> group(cluster, pool)).toList();
-        return new OldPods(document, cluster.resource(), groups, services(cluster.input(), document, groups, "-es-http"));
+        return new OldPods(
+                document, cluster.resource(), groups, services(cluster.input(), document, groups, "-es-http"));
     }
 
     static OldPods ofKibana(Input input, Field document, ObjectNode resource, Map<String, String> labels) {
@@ -43,7 +44,8 @@ record OldPods(Field document, ObjectNode resource, List<PodGroup> groups, Set<S
         }
         input.all("Service", document.source().namespace()).forEach(service -> {
             JsonNode selector = service.peek().at("/spec/selector");
-            if (!selector.isEmpty() && groups.stream().map(PodGroup::oldLabels).anyMatch(Selector.of(selector)::matches)) {
+            if (!selector.isEmpty()
+                    && groups.stream().map(PodGroup::oldLabels).anyMatch(Selector.of(selector)::matches)) {
                 names.add(service.source().name());
             }
         });

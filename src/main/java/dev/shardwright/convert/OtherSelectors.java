@@ -102,6 +102,7 @@ record OtherSelectors(Input input, List<PodGroup> pods) {
                     || text.contains(key.replace('.', '_').replace('/', '_').replace('-', '_'));
         }
         String label = key + "=" + value;
-        return text.contains(label) && List.of(text.split("[\\s,'\"]+|--selector=", -1)).contains(label);
+        return text.contains(label)
+                && List.of(text.split("[\\s,'\"]+|--selector=", -1)).contains(label);
     }
 }

@@ -52,7 +52,8 @@ final class Placement {
         for (Field keys : List.of(term.get("matchLabelKeys"), term.get("mismatchLabelKeys"))) {
             if (rule.groups().stream()
                     .anyMatch(group -> ValueList.of(keys.peek()).stream().anyMatch(group::loses))) {
-                keys.warn("it is copied, but has a label of the old pods. Use " + Labels.CLUSTER + " or " + Labels.POOL);
+                keys.warn(
+                        "it is copied, but has a label of the old pods. Use " + Labels.CLUSTER + " or " + Labels.POOL);
             }
         }
         if (!rule.changesMeaning() && !rule.needsEck()) {

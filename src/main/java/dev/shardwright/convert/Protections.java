@@ -60,7 +60,8 @@ record Protections(OldPods pods, List<PodGroup> all) {
     private void budget(Field field) {
         JsonNode spec = field.peek();
         Field selector = field.get("selector");
-        if (pods.isKibana() || !selector.exists()
+        if (pods.isKibana()
+                || !selector.exists()
                 || SelectorRule.of(selector, spec, pods.groups()).selected().isEmpty()) {
             return;
         }
@@ -72,8 +73,9 @@ record Protections(OldPods pods, List<PodGroup> all) {
                 || least.asText().equals("100%")
                 || (least.isInt() && least.asInt() >= Math.max(1, count));
         if (pods.groups().stream().map(PodGroup::newLabels).anyMatch(rule.old()::matches)) {
-            selector.warn("it selects the new nodes, as the operator's budgets do, and Kubernetes evicts no pod that has"
-                    + " two budgets. Delete it when the old pods are gone");
+            selector.warn(
+                    "it selects the new nodes, as the operator's budgets do, and Kubernetes evicts no pod that has"
+                            + " two budgets. Delete it when the old pods are gone");
         } else if (rule.owners().size() > 1) {
             selector.warn("it counts the pods of several resources together. The operator's budgets count each cluster"
                     + " alone, and no Kibana. Drain one host at a time");

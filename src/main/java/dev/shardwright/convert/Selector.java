@@ -101,7 +101,8 @@ record Selector(List<Requirement> requirements) {
                         .addObject()
                         .put("key", each.key)
                         .put("operator", each.operator);
-                each.values.forEach(value -> expression.withArrayProperty("values").add(value));
+                each.values.forEach(
+                        value -> expression.withArrayProperty("values").add(value));
             }
         }
         return json;

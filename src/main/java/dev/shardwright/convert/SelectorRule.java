@@ -89,9 +89,12 @@ record SelectorRule(Selector old, List<PodGroup> groups) {
 
     /** What a user writes in place of the old selector. */
     String advice() {
-        return successor().map(selector -> "Select " + selector.text()).orElseGet(() -> owners().isEmpty()
-                ? "Select the new pods by " + Labels.CLUSTER + ", " + Labels.POOL + " or " + Labels.KIBANA
-                : "Write one rule for each of " + String.join(", ", owners()) + ", with " + Labels.POOL + " for a pool");
+        return successor()
+                .map(selector -> "Select " + selector.text())
+                .orElseGet(() -> owners().isEmpty()
+                        ? "Select the new pods by " + Labels.CLUSTER + ", " + Labels.POOL + " or " + Labels.KIBANA
+                        : "Write one rule for each of " + String.join(", ", owners()) + ", with " + Labels.POOL
+                                + " for a pool");
     }
 
     private boolean namesOnlyKnownPods(Requirement name) {
@@ -105,7 +108,8 @@ record SelectorRule(Selector old, List<PodGroup> groups) {
                 old.requirements().stream().map(SelectorRule::renamed).toList();
         Selector renamed = new Selector(all.stream()
                 .filter(each -> !each.operator().equals("Exists")
-                        || all.stream().noneMatch(other -> other.isIn() && other.key().equals(each.key())))
+                        || all.stream()
+                                .noneMatch(other -> other.isIn() && other.key().equals(each.key())))
                 .distinct()
                 .toList());
         return new SelectorRule(renamed, groups).needsEck() ? Optional.empty() : ifExact(renamed);
@@ -130,9 +134,11 @@ record SelectorRule(Selector old, List<PodGroup> groups) {
         if (selected.isEmpty()) {
             return Optional.empty();
         }
-        List<Requirement> all = new ArrayList<>(List.of(valuesOf(selected.getFirst().ownerKey())));
+        List<Requirement> all =
+                new ArrayList<>(List.of(valuesOf(selected.getFirst().ownerKey())));
         Requirement pools = valuesOf(Labels.POOL);
-        if (!pools.values().isEmpty() && (selected.size() == 1 || ifExact(new Selector(all)).isEmpty())) {
+        if (!pools.values().isEmpty()
+                && (selected.size() == 1 || ifExact(new Selector(all)).isEmpty())) {
             all.add(pools);
         }
         old.requirements().stream().filter(Requirement::isUnknown).forEach(all::add);

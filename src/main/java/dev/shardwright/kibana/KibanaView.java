@@ -61,7 +61,8 @@ record KibanaView(
 
     /** The names of the Secrets that the spec needs. */
     static Set<String> named(Kibana kibana) {
-        Set<String> names = ReferenceFields.names(ReferenceFields.in("Kibana", kibana.getSpec()), "Secret", Use.OPERATOR, Use.RESTART);
+        Set<String> names = ReferenceFields.names(
+                ReferenceFields.in("Kibana", kibana.getSpec()), "Secret", Use.OPERATOR, Use.RESTART);
         names.add(keysSecret(kibana));
         return names;
     }

@@ -52,7 +52,8 @@ public sealed interface UpgradeSnapshotRule {
                 .filter(r -> TrustRule.ofNext(r).isGood())
                 .findFirst()
                 .<UpgradeSnapshotRule>map(r -> new Take(r.getMetadata().getName()))
-                .orElseGet(() -> new Unusable(TrustRule.ofNext(writable.getFirst()).why()));
+                .orElseGet(
+                        () -> new Unusable(TrustRule.ofNext(writable.getFirst()).why()));
     }
 
     private static UpgradeSnapshotRule of(Snapshot snapshot, Optional<SnapshotRepository> repository) {
@@ -67,7 +68,9 @@ public sealed interface UpgradeSnapshotRule {
             }
             case "False" -> new Failed(succeeded.get().getMessage());
             default ->
-                new Running(succeeded, succeeded.map(any -> snapshot.getStatus().percent()).orElse(0));
+                new Running(
+                        succeeded,
+                        succeeded.map(any -> snapshot.getStatus().percent()).orElse(0));
         };
     }
 }

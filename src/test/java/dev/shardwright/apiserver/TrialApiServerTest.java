@@ -43,7 +43,8 @@ class TrialApiServerTest extends OperatorTest {
             containerStatuses: [{name: elasticsearch, state: {terminated: {exitCode: 1, message: "%s"}}}]
             """;
 
-    private static final String NO_JAVA = "Could not open options file '%s'\\nError: Could not create the Java Virtual Machine.";
+    private static final String NO_JAVA =
+            "Could not open options file '%s'\\nError: Could not create the Java Virtual Machine.";
     private static final String WITH_SECRET =
             "podTemplate: {spec: {containers: [{name: elasticsearch, envFrom: [{secretRef: {name: options}}]}]}}";
     private static final String WITH_SIDECAR = """
@@ -189,7 +190,8 @@ class TrialApiServerTest extends OperatorTest {
 
     @Test
     void placeIsCheckedWithWhatAdmissionAdds() {
-        List<HasMetadata> objects = client.resourceList("""
+        List<HasMetadata> objects =
+                client.resourceList("""
                 ---
                 {apiVersion: v1, kind: Node, metadata: {name: NAME}, spec: {taints: [{key: own, effect: NoSchedule}]},
                  status: {allocatable: {memory: 6Gi}}}
@@ -214,7 +216,8 @@ class TrialApiServerTest extends OperatorTest {
         try {
             String withClass = "podTemplate: {spec: {runtimeClassName: %s}}";
             server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", Pod.class, "default");
-            server.kubectl("patch", "-n", namespace, "pvc/data-es-all-0", "-p", "spec: {volumeName: " + namespace + "}");
+            server.kubectl(
+                    "patch", "-n", namespace, "pvc/data-es-all-0", "-p", "spec: {volumeName: " + namespace + "}");
             runWith(withClass.formatted(namespace));
             apply("{apiVersion: v1, kind: Binding, metadata: {name: es-all-0}, target: {name: " + namespace + "}}");
             settle();
@@ -478,7 +481,10 @@ class TrialApiServerTest extends OperatorTest {
     }
 
     private Pod controlPod() {
-        return client.pods().inNamespace(namespace).withName("es-all-trial-control").get();
+        return client.pods()
+                .inNamespace(namespace)
+                .withName("es-all-trial-control")
+                .get();
     }
 
     private Pod awaitControlPod() {

@@ -30,7 +30,9 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
     @BeforeEach
     void start() {
         namespace = server.newNamespace();
-        assertThat(server.kubectl("apply", "-n", namespace, "-k", "deploy/namespaced").output()).contains("created");
+        assertThat(server.kubectl("apply", "-n", namespace, "-k", "deploy/namespaced")
+                        .output())
+                .contains("created");
         server.awaitRight(ApiServer.user(namespace, SERVICE_ACCOUNT), "list", ElasticCluster.class, namespace);
         startOperator();
     }
@@ -49,17 +51,17 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
         patiently().until(() -> statefulSet(POOL) != null);
 
         update(LONGEST_NAME, spec("8.19.21").replace("replicas: 1", "replicas: 2"));
-        patiently().untilAsserted(() -> assertThat(condition(LONGEST_NAME, "Stalled").getMessage())
+        patiently().untilAsserted(() -> assertThat(
+                        condition(LONGEST_NAME, "Stalled").getMessage())
                 .contains("spec.update.snapshotBeforeUpgrade is true", "no writable SnapshotRepository"));
         client.resource("""
                 apiVersion: shardwright.dev/v1alpha1
                 kind: SnapshotRepository
                 metadata: {name: backups}
-                spec: {clusterRef: {name: %s}, fs: {location: /backups}}""".formatted(LONGEST_NAME))
-                .inNamespace(namespace)
-                .create();
+                spec: {clusterRef: {name: %s}, fs: {location: /backups}}""".formatted(LONGEST_NAME)).inNamespace(namespace).create();
         patiently().until(() -> status().since() != null);
-        Snapshot snapshot = new UpgradeSnapshots(List.of(), List.of()).next(live(LONGEST_NAME), Fixtures.UUID, status(), "backups");
+        Snapshot snapshot =
+                new UpgradeSnapshots(List.of(), List.of()).next(live(LONGEST_NAME), Fixtures.UUID, status(), "backups");
         try (KubernetesClient asOperator = operatorClient()) {
             asOperator.resource(snapshot).create();
         }
@@ -70,7 +72,16 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
         patiently().until(() -> version().equals("8.19.21") && status().snapshot() != null);
 
         settle();
-        server.kubectl("patch", "-n", namespace, "esc", LONGEST_NAME, "--subresource=status", "--type=merge", "-p", "{\"status\": {\"version\": \"8.19.21\"}}");
+        server.kubectl(
+                "patch",
+                "-n",
+                namespace,
+                "esc",
+                LONGEST_NAME,
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "{\"status\": {\"version\": \"8.19.21\"}}");
         assertThatThrownBy(() -> update(LONGEST_NAME, spec("8.19.4")))
                 .hasMessageContaining("Snapshot " + status().snapshot()
                         + " in SnapshotRepository backups has the data of 8.19.4 from " + status().startedAt()

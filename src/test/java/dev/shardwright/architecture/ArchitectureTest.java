@@ -107,9 +107,13 @@ class ArchitectureTest {
             .and()
             .haveNameNotMatching(".*[.](TargetCluster|KubernetesActions)")
             .should()
-            .accessTargetWhere(DescribedPredicate.describe("deletes without a line in the log", access -> access.getTarget()
-                    .getFullName()
-                    .matches(".*(Api[.]delete(Index|DataStream|Snapshot|Within)[(].*|KubernetesApi[.]delete[(][^,]*)")));
+            .accessTargetWhere(
+                    DescribedPredicate.describe(
+                            "deletes without a line in the log",
+                            access -> access.getTarget()
+                                    .getFullName()
+                                    .matches(
+                                            ".*(Api[.]delete(Index|DataStream|Snapshot|Within)[(].*|KubernetesApi[.]delete[(][^,]*)")));
 
     @ArchTest
     static final ArchRule desiredObjectsDoNotDependOnThePlan = noClasses()
@@ -225,7 +229,8 @@ class ArchitectureTest {
             .whereLayer("connection")
             .mayOnlyAccessLayers("cluster", "recovery plan", "workflow", "elasticsearch", "kubernetes", "api")
             .whereLayer("cluster")
-            .mayOnlyAccessLayers("recovery plan", "trust", "capacity", "elasticsearch", "certificates", "kubernetes", "api")
+            .mayOnlyAccessLayers(
+                    "recovery plan", "trust", "capacity", "elasticsearch", "certificates", "kubernetes", "api")
             .whereLayer("command")
             .mayOnlyBeAccessedByLayers("operator")
             .whereLayer("command")

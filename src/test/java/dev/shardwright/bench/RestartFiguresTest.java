@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class RestartFiguresTest {
     private static final List<Line> OURS = RestartFigures.ours(run(10, 7, 1), 10);
-    private static final List<Line> BOTH =
-            Stream.concat(OURS.stream(), RestartFigures.ofEck(run(6, 4, 2)).stream()).toList();
+    private static final List<Line> BOTH = Stream.concat(OURS.stream(), RestartFigures.ofEck(run(6, 4, 2)).stream())
+            .toList();
 
     private static Run run(int restarts, int wrongIfPlain, int wrongIfAdvised) {
         return new Run(

@@ -149,7 +149,8 @@ class ConvertSelectorsTest {
 
     @Test
     void serviceForDiscoveryIsNoWarning() {
-        String service = "---\n{kind: Service, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: logs-a}}}";
+        String service =
+                "---\n{kind: Service, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: logs-a}}}";
         assertThat(convert(CHART.formatted("a", 0, "") + service).errors()).doesNotContain("Service peers");
     }
 
@@ -179,13 +180,16 @@ class ConvertSelectorsTest {
     @CsvSource({"30, 30, 30, false", "0, 60, 60, true", "9000, 9000, 3600, true"})
     void minReadySecondsIsTheLongestOfAllPools(int one, int other, int expected, boolean warns) {
         CommandRun run = convert(CHART.formatted("a", one, "") + CHART.formatted("b", other, ""));
-        assertThat(first(run.output()).at("/spec/update/minReadySeconds").asInt()).isEqualTo(expected);
+        assertThat(first(run.output()).at("/spec/update/minReadySeconds").asInt())
+                .isEqualTo(expected);
         assertThat(run.errors().contains("minReadySeconds")).isEqualTo(warns);
     }
 
     private static String withObject(String kind, String namespace, String spec) {
-        String object = "---\n{kind: %s, metadata: {name: rule, namespace: %s}, spec: %s}".formatted(kind, namespace, spec);
-        return convert(SHOP + OTHERS + CHART.formatted("master", 0, "") + object).errors();
+        String object =
+                "---\n{kind: %s, metadata: {name: rule, namespace: %s}, spec: %s}".formatted(kind, namespace, spec);
+        return convert(SHOP + OTHERS + CHART.formatted("master", 0, "") + object)
+                .errors();
     }
 
     private static JsonNode first(String yaml) {

@@ -81,6 +81,7 @@ public class FakeElasticsearch implements DataApi {
     public final Map<String, RepositoryInfo> repositories = new TreeMap<>();
     /** The snapshots of all repositories. */
     public Map<String, FakeSnapshot> snapshots = new TreeMap<>();
+
     public String version = "8.19.21";
 
     public final Set<String> nodes = new TreeSet<>(Set.of("es-1", "es-2"));

@@ -37,8 +37,8 @@ class PreviewedEditsTest {
             }
         }
         assertThat(results.values()).anyMatch(deleted -> deleted.size() == 5);
-        results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(earlier.containsAll(later)
-                        || !Verdicts.isHarmless("IndexLifecycle", before, after))
+        results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(
+                        earlier.containsAll(later) || !Verdicts.isHarmless("IndexLifecycle", before, after))
                 .as("%s -> %s", before, after)
                 .isTrue()));
     }

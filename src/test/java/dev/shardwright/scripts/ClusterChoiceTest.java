@@ -37,7 +37,8 @@ class ClusterChoiceTest {
         assertThat(scripts.runWith("lib/common lib/requirements lib/which-cluster", """
                                 has_own_image() { false; }
                                 (choose_cluster --for-demo; echo "$CLUSTER")
-                                (choose_cluster; echo "$CLUSTER")""").messages())
+                                (choose_cluster; echo "$CLUSTER")""")
+                        .messages())
                 .containsExactly(forDemo, forTests);
     }
 

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 
 /** A copy of the scripts on a Linux without root, which has only make, basic tools, and a stand-in for Docker. */
 final class Laptop {
-    private static final String BASIC_TOOLS = "awk basename cat cksum cut date dirname grep head make mkdir mktemp"
-            + " paste rm sed sort tail tar tr";
+    private static final String BASIC_TOOLS =
+            "awk basename cat cksum cut date dirname grep head make mkdir mktemp" + " paste rm sed sort tail tar tr";
 
     final ScriptRunner scripts;
     final Path checkout;
@@ -22,7 +22,9 @@ final class Laptop {
         calls = Files.createFile(work.resolve("calls"));
         scripts = new ScriptRunner(work).set("CHECKOUT", checkout.toString()).set("CALLS", calls.toString());
         Result copy = scripts.run(
-                "/bin/bash", "-c", "tar -cf - Makefile Dockerfile pom.xml dev deploy/base | tar -xf - -C \"$CHECKOUT\"");
+                "/bin/bash",
+                "-c",
+                "tar -cf - Makefile Dockerfile pom.xml dev deploy/base | tar -xf - -C \"$CHECKOUT\"");
         assertThat(copy.code()).isZero();
         scripts.onlyPrograms(BASIC_TOOLS.split(" ", -1))
                 .set("CHROMIUM", "")

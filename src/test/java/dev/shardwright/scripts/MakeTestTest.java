@@ -41,7 +41,9 @@ class MakeTestTest {
         installTools();
 
         assertThat(laptop.run("make test WITHOUT=simulation").code()).isZero();
-        assertThat(laptop.calls()).contains("maven test -DexcludedGroups=simulation").doesNotContain("docker");
+        assertThat(laptop.calls())
+                .contains("maven test -DexcludedGroups=simulation")
+                .doesNotContain("docker");
     }
 
     @ParameterizedTest
@@ -83,7 +85,8 @@ class MakeTestTest {
     @ParameterizedTest
     @ValueSource(strings = {"build*", "run*' stat '*", "run*test-here*"})
     void aFailureInDockerFailsTheCommand(String step) throws Exception {
-        Result result = laptop.docker(step + ") echo its own error >&2; exit 1 ;;").run("make test");
+        Result result =
+                laptop.docker(step + ") echo its own error >&2; exit 1 ;;").run("make test");
 
         assertThat(result.code()).isNotZero();
         assertThat(result.output()).contains("its own error");
@@ -91,7 +94,8 @@ class MakeTestTest {
 
     @Test
     void withoutDockerAllThatIsMissingIsNamedAtOnce() throws Exception {
-        Result result = laptop.docker("*) echo permission denied >&2; exit 1 ;;").run("make test");
+        Result result =
+                laptop.docker("*) echo permission denied >&2; exit 1 ;;").run("make test");
 
         assertThat(result.code()).isNotZero();
         assertThat(result.output()).contains("Maven", "curl", "Chromium", "permission denied", "usermod");

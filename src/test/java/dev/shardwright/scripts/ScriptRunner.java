@@ -14,8 +14,16 @@ import java.util.stream.Stream;
 /** Runs the scripts in dev/ with their own cache and log, and with stand-ins for the programs that they call. */
 public final class ScriptRunner {
     /** The variables of the caller that would change what the scripts do. */
-    private static final List<String> REMOVED =
-            List.of("CLUSTER", "KUBECONFIG", "IMAGE", "KIND_IMAGE", "PRELOAD", "WITHOUT", "ELASTICSEARCH_VERSIONS", "MAKEFLAGS", "MAKELEVEL");
+    private static final List<String> REMOVED = List.of(
+            "CLUSTER",
+            "KUBECONFIG",
+            "IMAGE",
+            "KIND_IMAGE",
+            "PRELOAD",
+            "WITHOUT",
+            "ELASTICSEARCH_VERSIONS",
+            "MAKEFLAGS",
+            "MAKELEVEL");
 
     /** A process that starts while a script is written inherits the open file, and Linux then does not run the script. */
     private static final Object WRITE_OR_START = new Object();

@@ -93,7 +93,9 @@ class MinReadyStoriesTest {
     @Test
     void poolWithoutTheChangeDoesNotDelayIt() {
         ScriptRunner.succeeds(
-                FIRST, 2, d -> appliesWithoutWait(d, FIRST.replace("[master],", "[master], config: {node.attr.a: b},")));
+                FIRST,
+                2,
+                d -> appliesWithoutWait(d, FIRST.replace("[master],", "[master], config: {node.attr.a: b},")));
     }
 
     @Test

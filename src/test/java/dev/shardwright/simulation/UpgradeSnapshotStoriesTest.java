@@ -188,7 +188,8 @@ class UpgradeSnapshotStoriesTest {
     private static boolean isNew(HasMetadata object) {
         return switch (object) {
             case Pod pod -> !TrialPod.is(pod) && NEW.equals(Observation.versionOf(pod.getMetadata()));
-            case StatefulSet set -> NEW.equals(Observation.versionOf(set.getSpec().getTemplate().getMetadata()));
+            case StatefulSet set ->
+                NEW.equals(Observation.versionOf(set.getSpec().getTemplate().getMetadata()));
             default -> false;
         };
     }
@@ -199,7 +200,8 @@ class UpgradeSnapshotStoriesTest {
         assertThat(d.world().store().list(Pod.class)).allMatch(UpgradeSnapshotStoriesTest::isNew);
         assertThat(snapshots(d)).hasSize(snapshots);
         assertThat(status(d).state()).isEqualTo(State.Taken);
-        assertThat(status(d).snapshot()).isEqualTo(snapshots(d).getLast().getStatus().snapshot());
+        assertThat(status(d).snapshot())
+                .isEqualTo(snapshots(d).getLast().getStatus().snapshot());
     }
 
     private static void loseStatus(ScriptRunner d) {
@@ -214,7 +216,12 @@ class UpgradeSnapshotStoriesTest {
     }
 
     private static void end(ScriptRunner d, String reason) {
-        d.world().store().update(snapshots(d).getLast(), last -> UpgradeFixtures.end(last, reason, d.world().clock().instant()));
+        d.world()
+                .store()
+                .update(
+                        snapshots(d).getLast(),
+                        last -> UpgradeFixtures.end(
+                                last, reason, d.world().clock().instant()));
     }
 
     private static List<Snapshot> snapshots(ScriptRunner d) {

@@ -154,6 +154,8 @@ class TrustRuleTest {
         assertThat(TrustRule.describe(doubt, repository)).containsSubsequence("new path", "readOnly: true");
 
         repository.setSpec(Serialization.unmarshal("readOnly: true", SnapshotRepositorySpec.class));
-        assertThat(TrustRule.describe(doubt, repository)).contains("404", "keep it").doesNotContain("new path");
+        assertThat(TrustRule.describe(doubt, repository))
+                .contains("404", "keep it")
+                .doesNotContain("new path");
     }
 }

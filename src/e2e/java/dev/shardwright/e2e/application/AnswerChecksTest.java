@@ -95,12 +95,14 @@ class AnswerChecksTest {
     }
 
     private static JsonNode hits(int total, IntStream numbers) {
-        List<?> hits = numbers.mapToObj(number -> Map.of("_source", Map.of("number", number))).toList();
+        List<?> hits = numbers.mapToObj(number -> Map.of("_source", Map.of("number", number)))
+                .toList();
         return JSON.valueToTree(Map.of("hits", Map.of("total", Map.of("value", total), "hits", hits)));
     }
 
     private static JsonNode items(IntStream statuses) {
-        List<?> items = statuses.mapToObj(status -> Map.of("create", Map.of("status", status))).toList();
+        List<?> items = statuses.mapToObj(status -> Map.of("create", Map.of("status", status)))
+                .toList();
         return JSON.valueToTree(Map.of("items", items));
     }
 }

@@ -53,7 +53,8 @@ class ApplicationAdviceTest {
                 {"settings": {"number_of_shards": 2, "number_of_replicas": 0, "routing.allocation.total_shards_per_node": 1}}""");
         elastic.index("events", DOCUMENTS);
         JsonNode scroll = elastic.get("/events/_search?scroll=30m&size=1").required("_scroll_id");
-        JsonNode pointInTime = elastic.send("POST", "/events/_pit?keep_alive=30m", null).required("id");
+        JsonNode pointInTime =
+                elastic.send("POST", "/events/_pit?keep_alive=30m", null).required("id");
         elastic.send("PUT", "/events/_settings", """
                 {"number_of_replicas": 1, "routing.allocation.total_shards_per_node": null}""");
         elastic.awaitGreen(2, EVERY_NODE);
@@ -67,21 +68,28 @@ class ApplicationAdviceTest {
         assertIncomplete(elastic.send("POST", "/_search?allow_partial_search_results=true", search));
 
         String bulk = block("json");
-        assertThat(elastic.send("POST", "/orders/_bulk", bulk).findValuesAsText("status")).containsOnly("201");
-        assertThat(elastic.send("POST", "/orders/_bulk", bulk).findValuesAsText("status")).containsOnly("409");
+        assertThat(elastic.send("POST", "/orders/_bulk", bulk).findValuesAsText("status"))
+                .containsOnly("201");
+        assertThat(elastic.send("POST", "/orders/_bulk", bulk).findValuesAsText("status"))
+                .containsOnly("409");
     }
 
     private static void restart(Cluster cluster) {
         String old = Pods.uid(cluster.pod(RESTARTED).orElseThrow());
         cluster.deletePod(RESTARTED);
-        Waiting.until("a new pod", EVERY_NODE, cluster::progress, () -> !old.equals(
-                Pods.uid(cluster.pod(RESTARTED).orElseThrow())));
+        Waiting.until(
+                "a new pod",
+                EVERY_NODE,
+                cluster::progress,
+                () -> !old.equals(Pods.uid(cluster.pod(RESTARTED).orElseThrow())));
         cluster.elastic().awaitGreen(2, EVERY_NODE);
         cluster.awaitSettled(EVERY_NODE);
     }
 
     private static void assertIncomplete(JsonNode answer) {
-        assertThat(answer.at("/_shards/failed").asInt()).as("failed shards in %s", answer).isEqualTo(1);
+        assertThat(answer.at("/_shards/failed").asInt())
+                .as("failed shards in %s", answer)
+                .isEqualTo(1);
         assertThat(answer.at("/hits/total/value").asInt()).isBetween(1, DOCUMENTS - 1);
     }
 

@@ -38,7 +38,8 @@ record OfficialClient(Rest5Client client) implements Server {
         }
         String login = Base64.getEncoder().encodeToString(("elastic:" + password).getBytes(UTF_8));
         return new OfficialClient(Rest5Client.builder(service)
-                .setSSLContext(SSLContexts.custom().loadTrustMaterial(trusted, null).build())
+                .setSSLContext(
+                        SSLContexts.custom().loadTrustMaterial(trusted, null).build())
                 .setDefaultHeaders(new Header[] {new BasicHeader("Authorization", "Basic " + login)})
                 .build());
     }

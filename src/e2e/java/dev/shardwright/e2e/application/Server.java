@@ -22,7 +22,9 @@ interface Server {
 
         /** A node that stops drops the state of its searches first, which is reported as 404. */
         boolean isTemporary() {
-            return status == 429 || status >= 500 || (status == 404 && getMessage().contains("search_context_missing"));
+            return status == 429
+                    || status >= 500
+                    || (status == 404 && getMessage().contains("search_context_missing"));
         }
     }
 }

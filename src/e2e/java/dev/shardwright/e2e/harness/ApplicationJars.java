@@ -44,7 +44,8 @@ final class ApplicationJars {
         run(
                 "javac",
                 "--release=17",
-                "--class-path=" + libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                "--class-path="
+                        + libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                 "--source-path=src/e2e/java",
                 "-d",
                 classes,
@@ -54,7 +55,8 @@ final class ApplicationJars {
     }
 
     private static Path jarWith(Class<?> type) {
-        return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     private static void run(String tool, String... arguments) {

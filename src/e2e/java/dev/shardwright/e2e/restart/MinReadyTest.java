@@ -33,8 +33,10 @@ class MinReadyTest {
     void nextNodeWaits(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("min-ready");
-        ClusterManifest first =
-                ClusterManifest.load("single").withoutTrial().withoutOwnIndices().put(FIELD, "3600");
+        ClusterManifest first = ClusterManifest.load("single")
+                .withoutTrial()
+                .withoutOwnIndices()
+                .put(FIELD, "3600");
         ObjectNode pool = first.pool("node").deepCopy().put("name", "data");
         pool.putArray("roles").add("data");
         first.pools().add(pool);

@@ -51,12 +51,22 @@ class TrialLimitsTest {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("trial-limits");
         Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();
-        String withSidecar = TEMPLATE + SIDECAR.formatted(cluster.pods().getFirst().getSpec().getContainers().getFirst().getImage());
+        String withSidecar = TEMPLATE
+                + SIDECAR.formatted(cluster.pods()
+                        .getFirst()
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getImage());
 
         assertHeld(cluster, PROBE_OF_ECK, "Remove readinessProbe");
         assertApplied(cluster, with(withSidecar), State.Skipped, "the sidecar agent");
         assertHeld(cluster, withSidecar.replace("File=/agent/options", "File=/agent/optoins"), "/agent/optoins");
-        assertApplied(cluster, Changes.configured(with(withSidecar), "node"), State.Skipped, "write that file in an init container");
+        assertApplied(
+                cluster,
+                Changes.configured(with(withSidecar), "node"),
+                State.Skipped,
+                "write that file in an init container");
         assertApplied(cluster, with(TEMPLATE + INIT_CONTAINER), State.Passed, "has started");
     }
 
@@ -68,7 +78,8 @@ class TrialLimitsTest {
         Map<String, String> before = cluster.incarnations();
         cluster.namespace().apply(with(podTemplate));
 
-        assertThat(cluster.awaitStalledMessage(message, A_FEW_NODES).getReason()).isEqualTo("TrialFailed");
+        assertThat(cluster.awaitStalledMessage(message, A_FEW_NODES).getReason())
+                .isEqualTo("TrialFailed");
         assertThat(cluster.incarnations()).isEqualTo(before);
         assertThat(cluster.endpoints()).hasSize(1);
     }
@@ -77,7 +88,8 @@ class TrialLimitsTest {
         Map<String, String> before = cluster.incarnations();
         Changes.applyAndWait(cluster, manifest, A_FEW_NODES);
 
-        TrialRecord.Result trial = TrialRecord.of(cluster.statefulSets().getFirst()).last();
+        TrialRecord.Result trial =
+                TrialRecord.of(cluster.statefulSets().getFirst()).last();
         assertThat(trial.state()).isEqualTo(state);
         assertThat(trial.message()).contains(message);
         assertThat(cluster.incarnations()).isNotEqualTo(before);

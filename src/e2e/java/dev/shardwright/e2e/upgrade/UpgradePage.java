@@ -28,7 +28,10 @@ record UpgradePage(TestNamespace namespace, List<String> blocks) {
                 .replace("--timeout=2h", "--timeout=20m");
         return new UpgradePage(
                 namespace,
-                BLOCK.matcher(page).results().map(block -> block.group(1).stripIndent()).toList());
+                BLOCK.matcher(page)
+                        .results()
+                        .map(block -> block.group(1).stripIndent())
+                        .toList());
     }
 
     static String location(S3Server storage) {
@@ -37,7 +40,8 @@ record UpgradePage(TestNamespace namespace, List<String> blocks) {
 
     /** The only block that contains this text. */
     String block(String text) {
-        List<String> found = blocks.stream().filter(block -> block.contains(text)).toList();
+        List<String> found =
+                blocks.stream().filter(block -> block.contains(text)).toList();
         assertThat(found).as("the blocks with " + text).hasSize(1);
         return found.getFirst();
     }
@@ -47,7 +51,8 @@ record UpgradePage(TestNamespace namespace, List<String> blocks) {
     }
 
     String shell(String commands) {
-        String output = Command.run("bash", "-ec", commands.replace("kubectl ", "kubectl -n " + namespace.name() + " "));
+        String output =
+                Command.run("bash", "-ec", commands.replace("kubectl ", "kubectl -n " + namespace.name() + " "));
         Console.print(output.indent(2).stripTrailing());
         return output;
     }

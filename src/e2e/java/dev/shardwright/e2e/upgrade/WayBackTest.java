@@ -60,7 +60,8 @@ class WayBackTest {
     private Cluster search;
 
     @Test
-    @DisplayName("8.19 -> 9 -> 8.19 with an eviction during the snapshot: 0 earlier documents lost, logins and backups work")
+    @DisplayName(
+            "8.19 -> 9 -> 8.19 with an eviction during the snapshot: 0 earlier documents lost, logins and backups work")
     void rehearseUpgradeAndGoBack(TestNamespaces namespaces, Operator operator, Figures figures) throws IOException {
         operator.awaitReady();
         KibanaResource.provideImages(AVAILABLE.major(8), AVAILABLE.major(9));
@@ -76,7 +77,8 @@ class WayBackTest {
         rehearse();
         assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("a Snapshot of the whole cluster is taken"));
         upgradeWithEviction();
-        Waiting.until("the upgrade of Kibana", SOON, kibana::state, () -> kibana.version().equals(Optional.of(AVAILABLE.major(9))));
+        Waiting.until("the upgrade of Kibana", SOON, kibana::state, () -> kibana.version()
+                .equals(Optional.of(AVAILABLE.major(9))));
         kibana.awaitReady();
         takeSnapshot("after-the-upgrade");
         List<String> files = minio.objects("my-backups", "search/ind");
@@ -129,7 +131,8 @@ class WayBackTest {
 
     private void addUsers() {
         resources.apply("ElasticUser", "shop", "{clusterRef: {name: search}, roles: [shop]}");
-        search.elastic().send("PUT", "/_security/user/anna", "{\"password\": \"" + PASSWORD + "\", \"roles\": [\"shop\"]}");
+        search.elastic()
+                .send("PUT", "/_security/user/anna", "{\"password\": \"" + PASSWORD + "\", \"roles\": [\"shop\"]}");
     }
 
     private void rehearse() {
@@ -140,15 +143,21 @@ class WayBackTest {
         Cluster copy = namespace.cluster("rehearsal").awaitSettled(SOON);
         assertThat(orders(copy)).isEqualTo(confirmed.keySet());
         page.run("delete esc/rehearsal");
-        Waiting.until("no volumes of the copy", SOON, copy::progress, () -> copy.claims().isEmpty());
+        Waiting.until("no volumes of the copy", SOON, copy::progress, () -> copy.claims()
+                .isEmpty());
     }
 
     private List<String> previewOfUpgrade() {
         String yaml = ClusterManifest.of(search).withVersion(AVAILABLE.major(9)).yaml();
-        try (LiveCluster live = new LiveCluster(new KubernetesClientBuilder()
-                .withKubernetesSerialization(ClientJson.serialization())
-                .withConfig(namespace.client().getConfiguration()).build(), namespace.name())) {
-            return live.compare(Manifest.allIn(Documents.parse(yaml).list(), namespace.name())).getFirst().notes();
+        try (LiveCluster live = new LiveCluster(
+                new KubernetesClientBuilder()
+                        .withKubernetesSerialization(ClientJson.serialization())
+                        .withConfig(namespace.client().getConfiguration())
+                        .build(),
+                namespace.name())) {
+            return live.compare(Manifest.allIn(Documents.parse(yaml).list(), namespace.name()))
+                    .getFirst()
+                    .notes();
         }
     }
 
@@ -161,8 +170,13 @@ class WayBackTest {
         String[] editAndWait = page.block("\"check\": null").split("\n", 2);
         try (Repeatedly writer = Repeatedly.every("orders", Duration.ofMillis(500), () -> order(search.elastic()))) {
             page.shell(editAndWait[0]);
-            Waiting.until("an eviction during the snapshot", SOON, search::progress,
-                    () -> !elastic.get("/_snapshot/backups/_current").path("snapshots").isEmpty()
+            Waiting.until(
+                    "an eviction during the snapshot",
+                    SOON,
+                    search::progress,
+                    () -> !elastic.get("/_snapshot/backups/_current")
+                                    .path("snapshots")
+                                    .isEmpty()
                             && namespace.client().pods().resource(old).evict());
             Waiting.until("a new pod " + EVICTED, SOON, search::progress, () -> search.pod(EVICTED)
                     .filter(pod -> !Pods.uid(pod).equals(Pods.uid(old)))
@@ -206,14 +220,17 @@ class WayBackTest {
     private void assertLogins(Cluster back) {
         assertThat(back.logIn("anna", PASSWORD)).isEqualTo("native");
         assertThat(namespace.secret("shop", "url")).contains("search-8-http");
-        assertThat(namespace.secret("shop", "ca.crt")).contains(namespace.secret("search-8-http-certs", "ca.crt").strip());
-        try (Elastic shop = back.elasticAs(namespace.secret("shop", "username"), namespace.secret("shop", "password"))) {
+        assertThat(namespace.secret("shop", "ca.crt"))
+                .contains(namespace.secret("search-8-http-certs", "ca.crt").strip());
+        try (Elastic shop =
+                back.elasticAs(namespace.secret("shop", "username"), namespace.secret("shop", "password"))) {
             order(shop);
         }
     }
 
     private void assertOwnBackups(Cluster back) {
-        page.shell("kubectl patch essched search-8-nightly --type merge -p '{\"spec\": {\"schedule\": \"* * * * *\"}}'");
+        page.shell(
+                "kubectl patch essched search-8-nightly --type merge -p '{\"spec\": {\"schedule\": \"* * * * *\"}}'");
         Waiting.until("a run of the schedule as the recovery point", SOON, back::progress, () -> back.status()
                 .map(status -> status.recoveryPoint())
                 .map(point -> point.snapshot())
@@ -227,13 +244,17 @@ class WayBackTest {
     }
 
     private void order(Elastic elastic) {
-        String id = elastic.send("POST", "/orders/_doc?timeout=5s", "{}").required("_id").asText();
+        String id = elastic.send("POST", "/orders/_doc?timeout=5s", "{}")
+                .required("_id")
+                .asText();
         confirmed.put(id, Instant.now());
     }
 
     private static Set<String> orders(Cluster cluster) {
         cluster.elastic().send("POST", "/orders/_refresh", null);
-        return Set.copyOf(cluster.elastic().get("/orders/_search?size=10000&filter_path=hits.hits._id").findValuesAsText("_id"));
+        return Set.copyOf(cluster.elastic()
+                .get("/orders/_search?size=10000&filter_path=hits.hits._id")
+                .findValuesAsText("_id"));
     }
 
     private static String image(Pod pod) {

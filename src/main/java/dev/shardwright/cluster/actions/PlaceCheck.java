@@ -77,11 +77,13 @@ public final class PlaceCheck {
     private Optional<Lack> lack(PodSpec wanted, Pod cached, Function<Pod, Optional<PodSpec>> unchanged) {
         Optional<Node> host = read(new Node(), cached.getSpec().getNodeName());
         Optional<Pod> running = host.isPresent() ? api.read(cached) : Optional.empty();
-        if (running.isEmpty() || obstacles(wanted, running.get(), host.get()).findAny().isEmpty()) {
+        if (running.isEmpty()
+                || obstacles(wanted, running.get(), host.get()).findAny().isEmpty()) {
             return Optional.empty();
         }
         // What a RuntimeClass has added to the running pod ends with that class.
-        PodSpec before = unchanged.apply(cached)
+        PodSpec before = unchanged
+                .apply(cached)
                 .filter(spec -> Objects.equals(spec.getRuntimeClassName(), wanted.getRuntimeClassName()))
                 .orElse(running.get().getSpec());
         Optional<String> obstacle = obstacle(wanted, before, running.get(), host.get());
@@ -103,7 +105,8 @@ public final class PlaceCheck {
         boolean hasOther = hosts.result().stream()
                 .filter(other -> reach.map(selector -> SelectorMatch.match(selector, other))
                         .orElse(true))
-                .anyMatch(other -> obstacle(wanted, before, running.get(), other).isEmpty());
+                .anyMatch(
+                        other -> obstacle(wanted, before, running.get(), other).isEmpty());
         return hasOther
                 ? Optional.empty()
                 : Optional.of(new Lack(

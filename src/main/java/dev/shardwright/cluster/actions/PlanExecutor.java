@@ -112,7 +112,8 @@ public final class PlanExecutor {
     }
 
     private static boolean keepsKeystore(ElasticCluster cluster, Plan plan, Credentials credentials) {
-        return (plan.trials().holdSecureSettings() || plan.upgrade().keepsTemplates()) && credentials.changesKeystore(cluster);
+        return (plan.trials().holdSecureSettings() || plan.upgrade().keepsTemplates())
+                && credentials.changesKeystore(cluster);
     }
 
     private PoolObjects pools(ElasticCluster cluster, Observation seen, Plan plan) {

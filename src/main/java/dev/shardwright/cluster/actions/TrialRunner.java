@@ -161,7 +161,8 @@ final class TrialRunner {
         return places.find(admitted.orElse(changed).getSpec(), staying(pool), running -> {
             Optional<Pod> before = fromTemplateOf(running, pool);
             if (before.isPresent() && admitted.isPresent()) {
-                return Optional.of(admission.admitted(before.get()).orElse(before.get()).getSpec());
+                return Optional.of(
+                        admission.admitted(before.get()).orElse(before.get()).getSpec());
             }
             return before.map(Pod::getSpec);
         });
@@ -171,7 +172,8 @@ final class TrialRunner {
         StatefulSet set = seen.statefulSet(pool.name()).orElseThrow();
         Pod node = nodePod(
                 pool, new Revision(Observation.revisionOf(set), set.getSpec().getTemplate()));
-        TrialControlRule rule = new TrialControlRule(before.last().failure(), cluster, pool, set.getSpec().getTemplate());
+        TrialControlRule rule = new TrialControlRule(
+                before.last().failure(), cluster, pool, set.getSpec().getTemplate());
         List<Pod> running = pods(pool);
         Pod admitted = running.isEmpty() ? node : api.read(running.getFirst()).orElse(node);
         if (!TrialPod.canBeMadeOf(node)
@@ -184,10 +186,15 @@ final class TrialRunner {
 
     /** The operator's Secret with the secure settings is a copy of those of the user. */
     private boolean readsObjectsOfUser(Pod node) {
-        List<Reference> references = ReferenceFields.in("Pod", node.getSpec().edit().withImagePullSecrets(List.of()).build());
+        List<Reference> references = ReferenceFields.in(
+                "Pod", node.getSpec().edit().withImagePullSecrets(List.of()).build());
         return !cluster.getSpec().secureSettings().isEmpty()
-                || ReferenceFields.names(references, "Secret", Use.POD).stream().anyMatch(name -> caches.own(Secret.class, cluster, name).isEmpty())
-                || ReferenceFields.names(references, "ConfigMap", Use.POD).stream().anyMatch(name -> caches.own(ConfigMap.class, cluster, name).isEmpty());
+                || ReferenceFields.names(references, "Secret", Use.POD).stream()
+                        .anyMatch(
+                                name -> caches.own(Secret.class, cluster, name).isEmpty())
+                || ReferenceFields.names(references, "ConfigMap", Use.POD).stream()
+                        .anyMatch(name ->
+                                caches.own(ConfigMap.class, cluster, name).isEmpty());
     }
 
     /** Creates a trial pod. Returns why there can be none. */
@@ -315,7 +322,8 @@ final class TrialRunner {
 
     private Optional<Pod> fromTemplateOf(Pod node, NodePool pool) {
         String hash = Observation.revisionOf(node);
-        return seen.frozenTemplate(cluster, pool.name(), hash).map(template -> nodePod(pool, new Revision(hash, template)));
+        return seen.frozenTemplate(cluster, pool.name(), hash)
+                .map(template -> nodePod(pool, new Revision(hash, template)));
     }
 
     /**
@@ -382,7 +390,8 @@ final class TrialRunner {
         secrets.remove(Names.fileRealm(cluster.getMetadata().getName()));
         List<String> versions = new ArrayList<>();
         secrets.forEach(name -> versions.add(version(Secret.class, new Secret(), name)));
-        ReferenceFields.names(references, "ConfigMap", Use.POD).forEach(name -> versions.add(version(ConfigMap.class, new ConfigMap(), name)));
+        ReferenceFields.names(references, "ConfigMap", Use.POD)
+                .forEach(name -> versions.add(version(ConfigMap.class, new ConfigMap(), name)));
         return Digest.shortOf(versions);
     }
 

@@ -54,7 +54,8 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
             Pattern.compile("\\d+[-:./,T]\\d[-:./,T\\d]*|\\d{4,}|\\d+(?= ?(m?s|(milli)?seconds)\\b)");
 
     private static final Pattern PATH = Pattern.compile("[\\w.-]*/[\\w./-]*\\w");
-    private static final Pattern LIMIT_OF_HOST = Pattern.compile("vm.max_map_count|max file descriptors|max number of threads");
+    private static final Pattern LIMIT_OF_HOST =
+            Pattern.compile("vm.max_map_count|max file descriptors|max number of threads");
 
     private static final int MOST_PATHS = 5;
     private static final int LONGEST_ERROR = 500;
@@ -92,7 +93,10 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
         NodeCondition condition = NodeCondition.of(pod);
         if (condition.state() == NodeCondition.State.Failing && pod.getStatus().getReason() != null) {
             return failed(pod, Advice.join(condition.message(), "See kubectl describe pod " + name(pod)))
-                    .with(Optional.of(Failure.withoutExit("", lasting(pod.getStatus().getReason() + ": " + pod.getStatus().getMessage()))));
+                    .with(Optional.of(Failure.withoutExit(
+                            "",
+                            lasting(pod.getStatus().getReason() + ": "
+                                    + pod.getStatus().getMessage()))));
         }
         if (pod.getSpec().getNodeName() == null) {
             return withoutHost(pod, condition.message(), seen, age);
@@ -104,9 +108,10 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
         if (now.isAfter(placed(pod).plus(TrialPod.LIMIT))) {
             String cause = "Elasticsearch has not started within " + TrialPod.LIMIT.toMinutes() + " minutes";
             return failed(
-                    pod,
-                    Advice.join(
-                            cause + (waits.isEmpty() ? "" : ": " + waits), "See kubectl describe pod " + name(pod)))
+                            pod,
+                            Advice.join(
+                                    cause + (waits.isEmpty() ? "" : ": " + waits),
+                                    "See kubectl describe pod " + name(pod)))
                     .with(unexplainedWait(pod));
         }
         return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
@@ -159,10 +164,16 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
                 ? end.getReason()
                 : LogTail.error(Objects.toString(end.getMessage(), "")).orElse("");
         boolean ofConfiguration = Names.CONTAINER.equals(name) && new ExitCause(pod, name, end).isOfConfiguration();
-        if (ofConfiguration && LIMIT_OF_HOST.matcher(Objects.toString(end.getMessage(), "")).find()) {
+        if (ofConfiguration
+                && LIMIT_OF_HOST.matcher(Objects.toString(end.getMessage(), "")).find()) {
             return Optional.empty();
         }
-        List<String> paths = PATH.matcher(error).results().map(MatchResult::group).distinct().limit(MOST_PATHS).toList();
+        List<String> paths = PATH.matcher(error)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .limit(MOST_PATHS)
+                .toList();
         return Optional.of(new Failure(name, end.getExitCode(), lasting(error), paths, ofConfiguration));
     }
 
@@ -176,7 +187,8 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     }
 
     private static String lasting(String error) {
-        return ShortText.of(OF_ONE_RUN.matcher(error.replace(TrialPod.CONTROL, "")).replaceAll("#"), LONGEST_ERROR);
+        return ShortText.of(
+                OF_ONE_RUN.matcher(error.replace(TrialPod.CONTROL, "")).replaceAll("#"), LONGEST_ERROR);
     }
 
     private TrialVerdict with(Optional<Failure> failure) {

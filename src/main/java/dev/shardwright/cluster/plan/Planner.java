@@ -106,11 +106,14 @@ public final class Planner {
                 && problems.stream().allMatch(problem -> problem.reason() == ConditionReason.CheckingUpgrade)
                 && hasTrials(cluster, bootstrap)
                 && !off.contains(NodeRule.TrialNotPassed);
-        Trials trials = tries ? TrialPlanner.plan(cluster, seen, revisions, forTrials(inventory, cluster, seen), now) : TrialPlanner.none(seen);
-        PlanContext unheld =
-                new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, UpgradeHold.NONE, now);
+        Trials trials = tries
+                ? TrialPlanner.plan(cluster, seen, revisions, forTrials(inventory, cluster, seen), now)
+                : TrialPlanner.none(seen);
+        PlanContext unheld = new PlanContext(
+                cluster, seen, revisions, bootstrap, problems, inventory, trials, UpgradeHold.NONE, now);
         UpgradeHold upgrade = snapshots
-                .map(all -> UpgradeSnapshotPlanner.plan(unheld, all, () -> withNewTemplates(unheld, off).stream().anyMatch(node -> needsTemplate(node, unheld))))
+                .map(all -> UpgradeSnapshotPlanner.plan(unheld, all, () -> withNewTemplates(unheld, off).stream()
+                        .anyMatch(node -> needsTemplate(node, unheld))))
                 .orElse(UpgradeHold.NONE);
         PlanContext s = upgrade.keepsTemplates()
                 ? new PlanContext(cluster, seen, revisions, bootstrap, problems, inventory, trials, upgrade, now)
@@ -121,9 +124,10 @@ public final class Planner {
                 ? Stream.concat(LostVolumeRule.decide(s).stream(), RequestedVolumeRule.decide(s).stream())
                         .toList()
                 : List.of();
-        List<NodePlan> nodes = (upgrade.awaitsFirstNode() ? withNewTemplates(unheld, off) : NodePlanner.plan(s, ignored(cluster, off))).stream()
-                .map(node -> node.with(replacements))
-                .toList();
+        List<NodePlan> nodes = (upgrade.awaitsFirstNode()
+                        ? withNewTemplates(unheld, off)
+                        : NodePlanner.plan(s, ignored(cluster, off)))
+                .stream().map(node -> node.with(replacements)).toList();
         VotePlanner votes = new VotePlanner(s, nodes);
         List<KubernetesAction> actions = new ArrayList<>();
         if (!paused) {
@@ -181,12 +185,15 @@ public final class Planner {
     /** Whether it is the turn of a node to get the template of the spec, or a broken one may need it. */
     private static boolean needsTemplate(NodePlan plan, PlanContext s) {
         NodeView node = plan.view();
-        boolean isAdditional = node.ordinal() >= PoolSizes.existing(node.pool(), s.cluster(), s.seen()).orElse(0)
+        boolean isAdditional = node.ordinal()
+                        >= PoolSizes.existing(node.pool(), s.cluster(), s.seen())
+                                .orElse(0)
                 || s.seen().statefulSet(node.pool()).isEmpty();
         return switch (plan.intent()) {
             case Create -> plan.blockedBy().isEmpty() && (isAdditional || node.fails());
             case Restart -> plan.isAboutToStop() && plan.state() != NodeCondition.State.Leaving;
-            case Remove -> node.pod().map(pod -> StuckPods.runsNothing(pod, s.now())).orElse(node.fails());
+            case Remove ->
+                node.pod().map(pod -> StuckPods.runsNothing(pod, s.now())).orElse(node.fails());
             case Keep -> false;
         };
     }

@@ -33,7 +33,7 @@ final class ElasticsearchContainer {
     static Optional<PodSpec> podOf(NodePool pool) {
         try {
             return Optional.ofNullable(TemplateOverlay.merge(new PodTemplateSpec(), pool.podTemplate())
-                            .getSpec());
+                    .getSpec());
         } catch (TemplateOverlay.MalformedOverlay e) {
             return Optional.empty();
         }

@@ -33,6 +33,9 @@ public final class ForeignParts {
         if (READS_VARIABLES.matcher(script).find()) {
             return Stream.empty();
         }
-        return VARIABLE.matcher(script).results().map(found -> found.group(1)).filter(name -> !script.contains(name + "="));
+        return VARIABLE.matcher(script)
+                .results()
+                .map(found -> found.group(1))
+                .filter(name -> !script.contains(name + "="));
     }
 }

@@ -30,14 +30,17 @@ public final class ForeignScripts {
         String problem() {
             boolean isPath = ForeignParts.isPath(part);
             return "container " + container + ": " + field + " uses " + (isPath ? "" : "the variable ") + part
-                    + ", which only the pods of " + (part.startsWith(ForeignParts.ECK_FILES) ? "ECK" : "ECK or of a Helm chart")
-                    + " have. Remove " + field + ", or " + (isPath ? "mount your own file there" : "set the variable in env");
+                    + ", which only the pods of "
+                    + (part.startsWith(ForeignParts.ECK_FILES) ? "ECK" : "ECK or of a Helm chart")
+                    + " have. Remove " + field + ", or "
+                    + (isPath ? "mount your own file there" : "set the variable in env");
         }
     }
 
     /** The first one that a change adds, and what to do. What the running template has too holds no change. */
     public static Optional<String> addedTo(PodSpec running, ElasticCluster cluster, NodePool pool) {
-        List<Use> known = UserContainers.all(running).flatMap(ForeignScripts::uses).toList();
+        List<Use> known =
+                UserContainers.all(running).flatMap(ForeignScripts::uses).toList();
         Optional<String> ownImage = ImageName.ownOf(cluster.getSpec(), pool);
         return ElasticsearchContainer.podOf(pool).stream()
                 .flatMap(UserContainers::all)
@@ -86,10 +89,16 @@ public final class ForeignScripts {
     }
 
     private static <T> String script(T handler, Function<T, ExecAction> exec) {
-        return Optional.ofNullable(handler).map(exec).map(action -> text(action.getCommand())).orElse("");
+        return Optional.ofNullable(handler)
+                .map(exec)
+                .map(action -> text(action.getCommand()))
+                .orElse("");
     }
 
     private static String text(List<String> command) {
-        return each(command).flatMap(String::lines).filter(line -> !line.strip().startsWith("#")).collect(joining("\n"));
+        return each(command)
+                .flatMap(String::lines)
+                .filter(line -> !line.strip().startsWith("#"))
+                .collect(joining("\n"));
     }
 }

@@ -34,7 +34,8 @@ public record TrialControlRule(Failure failure, ElasticCluster cluster, NodePool
         String settings = running.getMetadata().getAnnotations().getOrDefault(Labels.FILE + PodFiles.SETTINGS, "");
         return failure.paths().isEmpty()
                 && ElasticsearchYml.settings(cluster, pool).keySet().stream()
-                        .anyMatch(name -> failure.error().contains("[" + name + "]") && !settings.contains('"' + name + '"'));
+                        .anyMatch(name ->
+                                failure.error().contains("[" + name + "]") && !settings.contains('"' + name + '"'));
     }
 
     /**
@@ -62,7 +63,10 @@ public record TrialControlRule(Failure failure, ElasticCluster cluster, NodePool
      */
     public Optional<String> after(Failure ofControl) {
         Optional<Container> sidecar = sidecar(changed());
-        if (sidecar.isPresent() && (failure.isLike(ofControl) || failure.paths().equals(ofControl.paths()) || isChanged(sidecar.get()))) {
+        if (sidecar.isPresent()
+                && (failure.isLike(ofControl)
+                        || failure.paths().equals(ofControl.paths())
+                        || isChanged(sidecar.get()))) {
             return sidecar.map(TrialControlRule::mayWrite);
         }
         return failure.isLike(ofControl) && !removesSidecar() ? Optional.of(FAILS_ALIKE) : Optional.empty();
@@ -74,7 +78,8 @@ public record TrialControlRule(Failure failure, ElasticCluster cluster, NodePool
         boolean isOnOwnVolume = failure.paths().stream()
                 .anyMatch(path -> PodPaths.isWithin(path, PodPaths.TMP) || PodPaths.isWithin(path, PodPaths.HOME));
         return name.isPresent()
-                && !(isOnOwnVolume && UserContainers.all(changed()).map(Container::getName).anyMatch(name.get()::equals));
+                && !(isOnOwnVolume
+                        && UserContainers.all(changed()).map(Container::getName).anyMatch(name.get()::equals));
     }
 
     private PodSpec changed() {
@@ -109,13 +114,14 @@ public record TrialControlRule(Failure failure, ElasticCluster cluster, NodePool
                 // A sidecar that mounts the logs reads them.
                 .filter(path -> !PodPaths.isWithin(path, PodPaths.LOGS))
                 .flatMap(path -> volumeAt(path, pod).stream())
-                .filter(name -> each(pod.getVolumes()).anyMatch(volume -> name.equals(volume.getName()) && volume.getEmptyDir() != null))
+                .filter(name -> each(pod.getVolumes())
+                        .anyMatch(volume -> name.equals(volume.getName()) && volume.getEmptyDir() != null))
                 .toList();
         return UserContainers.all(pod)
-                .filter(other -> !Names.CONTAINER.equals(other.getName())
-                        && !TrialPod.isOfOperator(other.getName()))
+                .filter(other -> !Names.CONTAINER.equals(other.getName()) && !TrialPod.isOfOperator(other.getName()))
                 .filter(other -> each(other.getVolumeMounts())
-                        .anyMatch(mount -> volumes.contains(mount.getName()) && !Boolean.TRUE.equals(mount.getReadOnly())));
+                        .anyMatch(mount ->
+                                volumes.contains(mount.getName()) && !Boolean.TRUE.equals(mount.getReadOnly())));
     }
 
     /** An init container ends before the other containers start, so only Elasticsearch can need their files. */

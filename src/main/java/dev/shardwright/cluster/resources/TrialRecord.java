@@ -161,7 +161,8 @@ public record TrialRecord(List<String> started, Result last) {
         String message = "the trial cannot judge the change, because " + doubt.get() + ". In the trial pod: "
                 + (last.failure.ofConfiguration && !last.failure.error.isEmpty() ? last.failure.error : last.message);
         return new TrialRecord(
-                started, new Result(last.revision, State.Skipped, message, last.at, last.pod, last.inputs, false, null));
+                started,
+                new Result(last.revision, State.Skipped, message, last.at, last.pod, last.inputs, false, null));
     }
 
     public TrialRecord withoutResult() {

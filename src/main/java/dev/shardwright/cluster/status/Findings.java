@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.FindingStatus;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.kubernetes.status.StalledRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -314,7 +314,9 @@ public record ReconcileResult(
                 .filter(ReconcileResult::isWanted)
                 .filter(n -> n.state() != State.Member)
                 .filter(n -> n.intent() != NodePlanStatus.Intent.Create
-                        || n.blockedBy().filter(Set.of(NodeRule.TrialNotPassed, NodeRule.SnapshotNotTaken)::contains).isEmpty())
+                        || n.blockedBy()
+                                .filter(Set.of(NodeRule.TrialNotPassed, NodeRule.SnapshotNotTaken)::contains)
+                                .isEmpty())
                 .toList();
     }
 

@@ -1,8 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.cluster.security.Credentials;
-import dev.shardwright.operator.lease.Election;
-import io.fabric8.kubernetes.model.annotation.Version;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.plan.checks.FailedStep;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
@@ -28,7 +25,8 @@ enum StatusCheck {
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
     RefusedReplacement(Kind.CAUSE, ChangeFindings::replacements),
-    FailingChange(Kind.CAUSE, report -> Finding.of(MinReadyWait.problem(report.plan().nodes()))),
+    FailingChange(
+            Kind.CAUSE, report -> Finding.of(MinReadyWait.problem(report.plan().nodes()))),
     FailingNode(Kind.CAUSE_OF_NODES, NodeFindings::failing),
     OverduePod(Kind.CAUSE_OF_NODES, KubernetesWaits::overdue),
     UnreadyNode(Kind.CAUSE, NodeFindings::unready),

@@ -57,7 +57,9 @@ public final class StatusPace {
                 status.lastRestart(),
                 status.upgradeSnapshot() == null
                         ? null
-                        : Arrays.<Object>asList(status.upgradeSnapshot().state(), status.upgradeSnapshot().since()),
+                        : Arrays.<Object>asList(
+                                status.upgradeSnapshot().state(),
+                                status.upgradeSnapshot().since()),
                 PlannedChange.isIn(status),
                 status.recovery() == null ? null : status.recovery().state(),
                 status.recoveryPoint() == null
@@ -83,10 +85,7 @@ public final class StatusPace {
         String reason =
                 ConditionReason.NoMaster.isOf(condition) ? ConditionReason.Unreachable.name() : condition.getReason();
         return Arrays.asList(
-                condition.getType(),
-                condition.getStatus(),
-                reason,
-                isStalled ? condition.getMessage() : null);
+                condition.getType(), condition.getStatus(), reason, isStalled ? condition.getMessage() : null);
     }
 
     /** The pause after this number of failures in a row. */

@@ -35,12 +35,14 @@ final class UpgradeFindings {
                 .map(status -> Finding.now(
                         ConditionReason.TakingSnapshot,
                         Finding.CLUSTER,
-                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status) + exposure(report, status)));
+                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status)
+                                + exposure(report, status)));
     }
 
     /** After the upgrade, a user can do nothing about it. Then only status.upgradeSnapshot says it. */
     static Stream<Finding> skipped(ReconcileResult report) {
-        return Finding.advice(report.plan()
+        return Finding.advice(report
+                .plan()
                 .upgrade()
                 .status()
                 .filter(status -> report.seen().versions().contains(status.from()))
@@ -50,7 +52,8 @@ final class UpgradeFindings {
 
     /** The warning about an upgrade without a snapshot, unless the user has chosen that. */
     static Optional<String> warning(ElasticCluster cluster, UpgradeSnapshotStatus status) {
-        return status.state() == State.Skipped && !Boolean.FALSE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())
+        return status.state() == State.Skipped
+                        && !Boolean.FALSE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())
                 ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
                         + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
                 : Optional.empty();

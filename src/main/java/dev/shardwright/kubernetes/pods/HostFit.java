@@ -112,7 +112,9 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
     /** Only admission shows what a new RuntimeClass tolerates. */
     private boolean hasUnknownTolerations() {
         String runtime = wanted.getRuntimeClassName();
-        return !isAdmitted(wanted) && runtime != null && !runtime.equals(replaced.getSpec().getRuntimeClassName());
+        return !isAdmitted(wanted)
+                && runtime != null
+                && !runtime.equals(replaced.getSpec().getRuntimeClassName());
     }
 
     private static int priority(PodSpec pod) {

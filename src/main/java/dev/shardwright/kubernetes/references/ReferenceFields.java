@@ -44,7 +44,8 @@ public final class ReferenceFields {
             .with(CONTAINER, "initContainers.", "containers.");
     private static final ReferenceFields AUTHORITIES =
             new ReferenceFields().to("Secret", OPERATOR, "secretName").to("ConfigMap", OPERATOR, "configMapName");
-    private static final ReferenceFields CLUSTER_REF = new ReferenceFields().to("ElasticCluster", OPERATOR, "clusterRef.name");
+    private static final ReferenceFields CLUSTER_REF =
+            new ReferenceFields().to("ElasticCluster", OPERATOR, "clusterRef.name");
     private static final ReferenceFields ANY_CLUSTER = new ReferenceFields()
             .with(CLUSTER_REF, "")
             .to("Secret", CONNECTION, "external.credentialsSecretName", "external.caSecretName");
@@ -55,41 +56,55 @@ public final class ReferenceFields {
 
     private static final Map<String, ReferenceFields> KINDS = Map.ofEntries(
             Map.entry("Pod", POD_SPEC),
-            Map.entry("ElasticCluster", new ReferenceFields()
-                    .to("Secret", OPERATOR, "auth.users.secretName", "auth.userFiles.secretName")
-                    .to("Secret", OPERATOR, "auth.roles.secretName", "auth.elasticUser.secretName")
-                    .to("Secret", OPERATOR, "http.tls.secretName", "http.tls.trustSecrets")
-                    .to("Secret", OPERATOR, "certificates.authoritySecretName")
-                    .to("Secret", RESTART, "secureSettings.secretName")
-                    .with(AUTHORITIES, "http.tls.clientCAs.", "transport.trustedCAs.")
-                    .with(REPOSITORY_REF, "restoreFrom.")
-                    .with(STORAGE, "nodePools.storage.")
-                    .with(POD_SPEC, "nodePools.podTemplate.spec.")),
-            Map.entry("Kibana", new ReferenceFields()
-                    .to("Secret", RESTART, "encryptionKeysSecretName", "http.tls.secretName")
-                    .to("Secret", RESTART, "secureSettings.secretName")
-                    .with(ANY_CLUSTER, "")
-                    .with(POD_SPEC, "podTemplate.spec.")),
-            Map.entry("SnapshotRepository", new ReferenceFields()
-                    .to("Secret", RESTART, "azure.credentialsSecretName", "gcs.credentialsSecretName")
-                    .with(S3, "s3.")
-                    .with(ANY_CLUSTER, "")),
-            Map.entry("SnapshotSchedule", new ReferenceFields()
-                    .with(REPOSITORY_REF, "template.spec.")
-                    .with(STORAGE, "drill.throwAwayCluster.storage.")),
+            Map.entry(
+                    "ElasticCluster",
+                    new ReferenceFields()
+                            .to("Secret", OPERATOR, "auth.users.secretName", "auth.userFiles.secretName")
+                            .to("Secret", OPERATOR, "auth.roles.secretName", "auth.elasticUser.secretName")
+                            .to("Secret", OPERATOR, "http.tls.secretName", "http.tls.trustSecrets")
+                            .to("Secret", OPERATOR, "certificates.authoritySecretName")
+                            .to("Secret", RESTART, "secureSettings.secretName")
+                            .with(AUTHORITIES, "http.tls.clientCAs.", "transport.trustedCAs.")
+                            .with(REPOSITORY_REF, "restoreFrom.")
+                            .with(STORAGE, "nodePools.storage.")
+                            .with(POD_SPEC, "nodePools.podTemplate.spec.")),
+            Map.entry(
+                    "Kibana",
+                    new ReferenceFields()
+                            .to("Secret", RESTART, "encryptionKeysSecretName", "http.tls.secretName")
+                            .to("Secret", RESTART, "secureSettings.secretName")
+                            .with(ANY_CLUSTER, "")
+                            .with(POD_SPEC, "podTemplate.spec.")),
+            Map.entry(
+                    "SnapshotRepository",
+                    new ReferenceFields()
+                            .to("Secret", RESTART, "azure.credentialsSecretName", "gcs.credentialsSecretName")
+                            .with(S3, "s3.")
+                            .with(ANY_CLUSTER, "")),
+            Map.entry(
+                    "SnapshotSchedule",
+                    new ReferenceFields()
+                            .with(REPOSITORY_REF, "template.spec.")
+                            .with(STORAGE, "drill.throwAwayCluster.storage.")),
             Map.entry("Snapshot", REPOSITORY_REF),
-            Map.entry("Restore", new ReferenceFields()
-                    .to("Snapshot", OPERATOR, "snapshotRef.name")
-                    .with(CLUSTER_REF, "")
-                    .with(REPOSITORY_REF, "")
-                    .with(ANY_CLUSTER, "compareWith.")),
-            Map.entry("Migration", new ReferenceFields()
-                    .to("Secret", RESTART, "source.s3Credentials.secretName", "target.s3Credentials.secretName")
-                    .with(S3, "repository.s3.")
-                    .with(ANY_CLUSTER, "source.", "target.")),
-            Map.entry("IndexLifecycle", new ReferenceFields()
-                    .to("SnapshotSchedule", OPERATOR, "requireSnapshot.scheduleName")
-                    .with(ANY_CLUSTER, "")),
+            Map.entry(
+                    "Restore",
+                    new ReferenceFields()
+                            .to("Snapshot", OPERATOR, "snapshotRef.name")
+                            .with(CLUSTER_REF, "")
+                            .with(REPOSITORY_REF, "")
+                            .with(ANY_CLUSTER, "compareWith.")),
+            Map.entry(
+                    "Migration",
+                    new ReferenceFields()
+                            .to("Secret", RESTART, "source.s3Credentials.secretName", "target.s3Credentials.secretName")
+                            .with(S3, "repository.s3.")
+                            .with(ANY_CLUSTER, "source.", "target.")),
+            Map.entry(
+                    "IndexLifecycle",
+                    new ReferenceFields()
+                            .to("SnapshotSchedule", OPERATOR, "requireSnapshot.scheduleName")
+                            .with(ANY_CLUSTER, "")),
             Map.entry("ClusterContent", ANY_CLUSTER),
             Map.entry("ElasticUser", CLUSTER_REF));
 
@@ -110,7 +125,8 @@ public final class ReferenceFields {
     /** The names of the objects of one kind that have one of these uses. */
     public static SortedSet<String> names(List<Reference> references, String kind, Use... uses) {
         return references.stream()
-                .filter(reference -> reference.kind().equals(kind) && List.of(uses).contains(reference.use()))
+                .filter(reference ->
+                        reference.kind().equals(kind) && List.of(uses).contains(reference.use()))
                 .map(Reference::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -129,7 +145,13 @@ public final class ReferenceFields {
         } else if (depth < field.path().size()) {
             String step = field.path().get(depth);
             if (value.has(step)) {
-                collect(field, depth + 1, step.equals("name") ? path : path + "." + step, value, value.get(step), found);
+                collect(
+                        field,
+                        depth + 1,
+                        step.equals("name") ? path : path + "." + step,
+                        value,
+                        value.get(step),
+                        found);
             }
         } else if (value.isTextual()) {
             List<String> keys = new ArrayList<>(parent.path("entries").findValuesAsText("key"));

@@ -24,7 +24,8 @@ public record EarlierVersionRule(SnapshotCatalog catalog, WantedSnapshot wanted,
                 catalog.newestFirst().stream().filter(this::isRestorable).toList();
         ClusterBackupRule backups = new ClusterBackupRule(restorable);
         Optional<CatalogEntry> newest = restorable.stream()
-                .filter(one -> backups.isBackup(one) || (wanted.schedule().isPresent() && wanted.isOfSchedule(one.name())))
+                .filter(one ->
+                        backups.isBackup(one) || (wanted.schedule().isPresent() && wanted.isOfSchedule(one.name())))
                 .findFirst();
         if (newest.isEmpty()) {
             return "The repository has no backup that " + server.version() + " can restore";
@@ -32,12 +33,15 @@ public record EarlierVersionRule(SnapshotCatalog catalog, WantedSnapshot wanted,
         CatalogEntry offered = newest.get();
         // A snapshot has the version of the master, which is upgraded last. Its shards can have the new format already.
         Optional<CatalogEntry> certain = restorable.stream()
-                .filter(one -> one.beforeUpgradeTo().filter(to -> SnapshotVersionRule.isLater(to, server)).isPresent())
+                .filter(one -> one.beforeUpgradeTo()
+                        .filter(to -> SnapshotVersionRule.isLater(to, server))
+                        .isPresent())
                 .findFirst()
                 .filter(one -> one.start().isBefore(offered.start()));
         return "For the newest backup that " + server.version() + " can restore, set spec.restoreFrom.snapshot: \""
                 + offered.name() + "\". It lacks the writes since " + Timestamps.text(offered.start())
-                + certain.map(one -> ". If a data node had been upgraded by then, use " + one.describe()).orElse("");
+                + certain.map(one -> ". If a data node had been upgraded by then, use " + one.describe())
+                        .orElse("");
     }
 
     private boolean isRestorable(CatalogEntry snapshot) {

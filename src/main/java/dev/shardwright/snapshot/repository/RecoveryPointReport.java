@@ -65,7 +65,11 @@ record RecoveryPointReport(SnapshotRepository repository, Optional<RestoreFrom> 
                 .filter(best -> !best.cluster().equals(Optional.of(clusterUuid)))
                 .flatMap(new EarlierVersionRule(catalog, wanted, server)::refusal);
         if (tooNew.isPresent()) {
-            return finish(stops(point, tooNew.get(), "Its snapshot is of a later version: raise spec.version, or name a repository with this cluster's own backups in spec.restoreFrom"));
+            return finish(
+                    stops(
+                            point,
+                            tooNew.get(),
+                            "Its snapshot is of a later version: raise spec.version, or name a repository with this cluster's own backups in spec.restoreFrom"));
         }
         return finish(
                 switch (choice) {

@@ -38,8 +38,8 @@ public final class RetentionPreview {
 
     /** The first runs of a frequent schedule do not reach the days or months that it leaves out. */
     private static long longestGap(String expression) {
-        Stream<Instant> days =
-                Stream.iterate(Instant.EPOCH, day -> day.plus(Duration.ofDays(1))).limit(366);
+        Stream<Instant> days = Stream.iterate(Instant.EPOCH, day -> day.plus(Duration.ofDays(1)))
+                .limit(366);
         return waits(expression, cron -> Stream.concat(runs(cron), days)).max().orElse(Long.MAX_VALUE);
     }
 

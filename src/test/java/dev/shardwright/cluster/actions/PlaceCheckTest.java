@@ -61,11 +61,13 @@ class PlaceCheckTest {
             nodeSelector: {group: x}, overhead: {cpu: 2}  | nodeSelector: {group: x} | ''                       | cpu: 3
             nodeSelector: {group: x}, runtimeClassName: x | nodeSelector: {group: x} | ''                       | group=x
             """)
-    void ignoresOnlyWhatAdmissionHasRemovedForTheRunningPod(String wanted, String template, String admitted, String cause) {
+    void ignoresOnlyWhatAdmissionHasRemovedForTheRunningPod(
+            String wanted, String template, String admitted, String cause) {
         assertLack(pod("new", "1", wanted), template, admitted, "kubernetes.io/hostname", "a", cause);
     }
 
-    private static void assertLack(Pod wanted, String template, String admitted, String key, String values, String cause) {
+    private static void assertLack(
+            Pod wanted, String template, String admitted, String key, String values, String cause) {
         Pod running = pod("es-data-0", "1", admitted);
         List<Node> hosts = List.of(
                 host("a", "one", "{key: node.kubernetes.io/unschedulable, effect: NoSchedule}"),
@@ -101,7 +103,12 @@ class PlaceCheckTest {
                 .observe();
 
         assertThat(new PlaceCheck(api, seen)
-                        .find(wanted.getSpec(), List.of(running, running), any -> Optional.of(pod("old", "1", template).getSpec())).stream())
+                                .find(
+                                        wanted.getSpec(),
+                                        List.of(running, running),
+                                        any -> Optional.of(
+                                                pod("old", "1", template).getSpec()))
+                                .stream())
                 .hasSize(cause == null ? 0 : 1)
                 .allSatisfy(lack -> assertThat(lack.message()).contains(cause));
         assertThat(lists).doesNotHaveDuplicates();

@@ -130,10 +130,12 @@ class TrialVerdictTest {
                 status: {%s}
                 """.formatted(Fixtures.NOW, status), Pod.class);
 
-        TrialVerdict verdict = TrialVerdict.of(pod, new World(Fixtures.cluster()).observe(), Fixtures.NOW.plusSeconds(610));
+        TrialVerdict verdict =
+                TrialVerdict.of(pod, new World(Fixtures.cluster()).observe(), Fixtures.NOW.plusSeconds(610));
 
         assertThat(verdict.state()).isEqualTo(State.Failed);
-        assertThat(verdict.unexplained().map(TrialRecord.Failure::container).orElse(null)).isEqualTo(container);
+        assertThat(verdict.unexplained().map(TrialRecord.Failure::container).orElse(null))
+                .isEqualTo(container);
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ForeignScriptsTest {
-    private static final String HOOK = "name: elasticsearch, lifecycle: {preStop: {exec: {command: [/mnt/elastic-internal/a.sh]}}}";
+    private static final String HOOK =
+            "name: elasticsearch, lifecycle: {preStop: {exec: {command: [/mnt/elastic-internal/a.sh]}}}";
     private static final String MOUNT = ", volumeMounts: [{name: own, mountPath: /mnt/elastic-internal/}]";
 
     @ParameterizedTest
@@ -30,7 +31,9 @@ class ForeignScriptsTest {
     void namesOnlyWhatTheContainerCannotHave(String container, String problem) {
         assertThat(added("name: elasticsearch", container).stream())
                 .hasSize(problem == null ? 0 : 1)
-                .allSatisfy(text -> assertThat(text).startsWith("spec.nodePools[all].podTemplate: ").contains(problem));
+                .allSatisfy(text -> assertThat(text)
+                        .startsWith("spec.nodePools[all].podTemplate: ")
+                        .contains(problem));
     }
 
     @Test
@@ -44,8 +47,12 @@ class ForeignScriptsTest {
     private static Optional<String> added(String before, String after) {
         ElasticCluster running = cluster(before);
         ElasticCluster changed = cluster(after);
-        Revision revision = Fixtures.revision(running, running.getSpec().nodePools().getFirst(), Optional.empty());
-        return ForeignScripts.addedTo(revision.template().getSpec(), changed, changed.getSpec().nodePools().getFirst());
+        Revision revision =
+                Fixtures.revision(running, running.getSpec().nodePools().getFirst(), Optional.empty());
+        return ForeignScripts.addedTo(
+                revision.template().getSpec(),
+                changed,
+                changed.getSpec().nodePools().getFirst());
     }
 
     private static ElasticCluster cluster(String container) {

@@ -38,9 +38,11 @@ class TrialControlRuleTest {
         ElasticCluster running = cluster(SIDECAR, "");
         Failure otherFile = failure("cannot open", "/agent/b.jar");
 
-        assertThat(rule(running, running).after(failure("other words for", "/agent/a.jar"))).isPresent();
+        assertThat(rule(running, running).after(failure("other words for", "/agent/a.jar")))
+                .isPresent();
         assertThat(rule(running, running).after(otherFile)).isEmpty();
-        assertThat(rule(running, cluster(SIDECAR.replace("one", "two"), "")).after(otherFile)).isPresent();
+        assertThat(rule(running, cluster(SIDECAR.replace("one", "two"), "")).after(otherFile))
+                .isPresent();
     }
 
     @Test
@@ -55,12 +57,19 @@ class TrialControlRuleTest {
     void injectedContainerOfTheNodeExplainsTheFile() {
         ElasticCluster plain = cluster("", "");
 
-        assertThat(rule(plain, plain).mayFailNodeToo(template(plain).getSpec(), true)).isTrue();
-        assertThat(rule(plain, plain).mayFailNodeToo(template(cluster("", SIDECAR)).getSpec(), true)).isFalse();
+        assertThat(rule(plain, plain).mayFailNodeToo(template(plain).getSpec(), true))
+                .isTrue();
+        assertThat(rule(plain, plain)
+                        .mayFailNodeToo(template(cluster("", SIDECAR)).getSpec(), true))
+                .isFalse();
     }
 
     private static TrialControlRule rule(ElasticCluster running, ElasticCluster changed) {
-        return new TrialControlRule(failure("cannot open", "/agent/a.jar"), changed, changed.getSpec().nodePools().getFirst(), template(running));
+        return new TrialControlRule(
+                failure("cannot open", "/agent/a.jar"),
+                changed,
+                changed.getSpec().nodePools().getFirst(),
+                template(running));
     }
 
     private static Failure failure(String words, String path) {
@@ -68,7 +77,8 @@ class TrialControlRuleTest {
     }
 
     private static PodTemplateSpec template(ElasticCluster cluster) {
-        return Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty()).template();
+        return Fixtures.revision(cluster, cluster.getSpec().nodePools().getFirst(), Optional.empty())
+                .template();
     }
 
     private static ElasticCluster cluster(String sidecar, String init) {

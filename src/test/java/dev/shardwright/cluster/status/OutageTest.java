@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.status;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** "No action needed" must be earned, whatever the cause of an outage is. */
@@ -40,7 +40,9 @@ class OutageTest extends ReconciledOverTime {
     }
 
     private String afterStartingFor(int time, Scene scene) {
-        scene.pod("es-all-0", pod -> pod.runningSince(Fixtures.NOW.minusSeconds(time).toString()));
+        scene.pod(
+                "es-all-0",
+                pod -> pod.runningSince(Fixtures.NOW.minusSeconds(time).toString()));
         reconcile(SickScene.answering(scene, NodeHealth.State.CLOSED, time));
         return Reports.text(last, "Stalled");
     }
@@ -95,15 +97,18 @@ class OutageTest extends ReconciledOverTime {
 
     @Test
     void startOfTheMajorityHasFourMinutes() {
-        assertThat(afterStartingFor(180, withoutMaster().pod("es-all-1", Pods::running))).startsWith("False Disrupted");
+        assertThat(afterStartingFor(180, withoutMaster().pod("es-all-1", Pods::running)))
+                .startsWith("False Disrupted");
         assertThat(last.deadlines()).contains(Fixtures.NOW.plusSeconds(60));
-        assertThat(afterStartingFor(240, withoutMaster().pod("es-all-1", Pods::running))).startsWith("True NoProgress: es-all-0 has been starting");
+        assertThat(afterStartingFor(240, withoutMaster().pod("es-all-1", Pods::running)))
+                .startsWith("True NoProgress: es-all-0 has been starting");
     }
 
     @ParameterizedTest
     @CsvSource({"RED, 180, False", "RED, 240, True NoProgress: es-all-0 has been starting", "YELLOW, 600, False"})
     void slowStartOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, int time, String stalled) {
-        assertThat(afterStartingFor(time, SickScene.dropped().answers(a -> a.health(health)))).startsWith(stalled);
+        assertThat(afterStartingFor(time, SickScene.dropped().answers(a -> a.health(health))))
+                .startsWith(stalled);
     }
 
     @Test

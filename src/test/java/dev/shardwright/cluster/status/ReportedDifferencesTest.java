@@ -58,7 +58,9 @@ class ReportedDifferencesTest {
                     .changed()
                     .facts(new ElasticsearchFacts(
                             Optional.empty(), Fixtures.failedPoll(kind).pollFailure(), Optional.of(step)));
-            assertThat(text(Reports.of(scene), "Reconciling")).startsWith("True").doesNotContain("the step failed");
+            assertThat(text(Reports.of(scene), "Reconciling"))
+                    .startsWith("True")
+                    .doesNotContain("the step failed");
         }
     }
 }

@@ -15,11 +15,13 @@ import org.junit.jupiter.api.Test;
 class StatusPaceTest {
     @Test
     void nextStepOfARunningTrialIsWrittenAtOnce() {
-        assertThat(StatusPace.significant(withTrial("waits"))).isNotEqualTo(StatusPace.significant(withTrial("starts")));
+        assertThat(StatusPace.significant(withTrial("waits")))
+                .isNotEqualTo(StatusPace.significant(withTrial("starts")));
     }
 
     private static ElasticClusterStatus withTrial(String message) {
-        return Serialization.unmarshal("trials: [{pool: all, state: Running, message: " + message + "}]", ElasticClusterStatus.class);
+        return Serialization.unmarshal(
+                "trials: [{pool: all, state: Running, message: " + message + "}]", ElasticClusterStatus.class);
     }
 
     @Test

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the list of references with the CRDs. */
 class ReferenceFieldsTest {
-    private static final Pattern NAME = Pattern.compile(".*(Name|(?<!subjectAlt)Names|Refs?[.]name|[sS]ecrets?|[cC]onfigMaps?)");
-    private static final Pattern DESCRIPTION = Pattern.compile(
-            "(Names? of )?(an? |the |your |An? |The )?(Secret|ConfigMap|\\w+Class|" + String.join("|", Kinds.names()) + ")s? (in|with|of|from) .*");
+    private static final Pattern NAME =
+            Pattern.compile(".*(Name|(?<!subjectAlt)Names|Refs?[.]name|[sS]ecrets?|[cC]onfigMaps?)");
+    private static final Pattern DESCRIPTION =
+            Pattern.compile("(Names? of )?(an? |the |your |An? |The )?(Secret|ConfigMap|\\w+Class|"
+                    + String.join("|", Kinds.names()) + ")s? (in|with|of|from) .*");
 
     /** These are a name in Elasticsearch, a Secret that the operator creates, and a schedule that need not exist. */
     private static final Set<String> NO_REFERENCES =
@@ -35,7 +37,10 @@ class ReferenceFieldsTest {
         if (path.endsWith(".podTemplate")) {
             ReferenceFields.of("Pod").forEach(field -> found.add(path + ".spec." + String.join(".", field.path())));
         } else if (item.path("type").asText().equals("string")
-                && (NAME.matcher(path).matches() || DESCRIPTION.matcher(schema.path("description").asText()).matches())) {
+                && (NAME.matcher(path).matches()
+                        || DESCRIPTION
+                                .matcher(schema.path("description").asText())
+                                .matches())) {
             found.add(path);
         }
         item.path("properties").forEachEntry((name, part) -> collect(path + "." + name, part, found));

@@ -20,7 +20,8 @@ final class ChangedNodesServeFirst implements Guarantee {
 
     @Override
     public void before(World world, TakeDown takeDown) {
-        Duration required = Duration.ofSeconds(world.resource().live().getSpec().update().minReadySecondsOrZero());
+        Duration required =
+                Duration.ofSeconds(world.resource().live().getSpec().update().minReadySecondsOrZero());
         if (required.isZero() || !takeDown.is(TakeDown.Kind.RESTART)) {
             return;
         }
@@ -32,13 +33,17 @@ final class ChangedNodesServeFirst implements Guarantee {
         }
         boolean mustWait = pods.stream()
                 .filter(pod -> takeDown.nodes().contains(pod.getMetadata().getName()))
-                .anyMatch(pod -> !isChanged(pod) && world.member(pod.getMetadata().getName()).isPresent());
+                .anyMatch(pod -> !isChanged(pod)
+                        && world.member(pod.getMetadata().getName()).isPresent());
         Instant latest = world.clock().instant().minus(required);
         for (Pod pod : pods) {
             if (mustWait
                     && isChanged(pod)
                     && StuckPods.runsSince(pod).filter(latest::isAfter).isEmpty()) {
-                throw broken(takeDown.nodes(), " stops too soon after ", pod.getMetadata().getName());
+                throw broken(
+                        takeDown.nodes(),
+                        " stops too soon after ",
+                        pod.getMetadata().getName());
             }
         }
     }

@@ -15,7 +15,9 @@ public interface ReconciliationFactory {
     /** A reconcile with these rules turned off. */
     static ReconciliationFactory without(Set<NodeRule> rules) {
         return steps -> new Reconciliation(
-                steps, (cluster, seen, snapshots, known, now) -> Planner.plan(cluster, seen, Optional.of(snapshots), known, now, rules));
+                steps,
+                (cluster, seen, snapshots, known, now) ->
+                        Planner.plan(cluster, seen, Optional.of(snapshots), known, now, rules));
     }
 
     Reconciliation make(ReconcileSteps steps);

@@ -26,7 +26,8 @@ class RecoveryWithEarlierVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8.19.21, 8.19.22-[9111000]", "7.17.29, 8.53.70", "7.17.10, 7.17.29", "8.13.4, 8.13.5-snapshot[8505000]"})
+    @CsvSource({"8.19.21, 8.19.22-[9111000]", "7.17.29, 8.53.70", "7.17.10, 7.17.29", "8.13.4, 8.13.5-snapshot[8505000]"
+    })
     void stopsAndNamesTheNewestSnapshotThatItCanRestore(String server, String reported) {
         lost.world.cluster.version = server;
         nightly.version = server;
@@ -37,7 +38,11 @@ class RecoveryWithEarlierVersionTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"schedule: nightly", "since: '2025-01-02T00:00:00Z'", "snapshot: nightly-20250102-020000-0123abcd"})
+            strings = {
+                "schedule: nightly",
+                "since: '2025-01-02T00:00:00Z'",
+                "snapshot: nightly-20250102-020000-0123abcd"
+            })
     void otherFieldsDoNotHideIt(String fields) {
         assertOffers(fields, beforeUpgrade);
     }

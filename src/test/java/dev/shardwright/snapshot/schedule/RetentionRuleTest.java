@@ -319,8 +319,8 @@ class RetentionRuleTest {
                 }
             }
         }
-        results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(earlier.containsAll(later)
-                        || !Verdicts.isHarmless("SnapshotSchedule", before, after))
+        results.forEach((before, earlier) -> results.forEach((after, later) -> assertThat(
+                        earlier.containsAll(later) || !Verdicts.isHarmless("SnapshotSchedule", before, after))
                 .as("%s -> %s", before, after)
                 .isTrue()));
     }

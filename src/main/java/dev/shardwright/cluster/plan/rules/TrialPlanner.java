@@ -45,7 +45,8 @@ public final class TrialPlanner {
     public static final Duration REPEATED = Duration.ofMinutes(15);
 
     private static final String CONTROLLING = "the running template is tried too, because the changed one has failed: ";
-    private static final String RECONSIDERING = "the operator checks whether an earlier failure of this template still applies";
+    private static final String RECONSIDERING =
+            "the operator checks whether an earlier failure of this template still applies";
     private static final String RESTART_TRIGGER = "spec.update.restartTrigger";
 
     private final ElasticCluster cluster;
@@ -157,7 +158,8 @@ public final class TrialPlanner {
         if (record.started().contains(wanted) || runningRevisions().contains(wanted)) {
             return Optional.empty();
         }
-        Optional<String> foreign = set.flatMap(existing -> ForeignScripts.addedTo(existing.getSpec().getTemplate().getSpec(), cluster, pool));
+        Optional<String> foreign = set.flatMap(existing ->
+                ForeignScripts.addedTo(existing.getSpec().getTemplate().getSpec(), cluster, pool));
         if (foreign.isPresent()) {
             return Optional.of(refused(foreign.get()));
         }
@@ -172,11 +174,16 @@ public final class TrialPlanner {
     /** The refusal is stored, so that it also holds while the nodes are down or hibernated. */
     private Trial refused(String message) {
         Result refusal = Result.withoutPod(wanted, State.Failed, message, now);
-        return trial(refusal, knownFailure().isPresent() ? Optional.empty() : Optional.of(new Step.Finish(withRunningRevisions().with(refusal))));
+        return trial(
+                refusal,
+                knownFailure().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(new Step.Finish(withRunningRevisions().with(refusal))));
     }
 
     private TrialControlRule controlRule(Failure failure) {
-        return new TrialControlRule(failure, cluster, pool, set.orElseThrow().getSpec().getTemplate());
+        return new TrialControlRule(
+                failure, cluster, pool, set.orElseThrow().getSpec().getTemplate());
     }
 
     private Trial control() {
@@ -187,7 +194,9 @@ public final class TrialPlanner {
         if (verdict.isPresent()) {
             TrialControlRule rule = controlRule(record.last().failure());
             TrialRecord after = record.afterControl(
-                    verdict.get().state() == State.Passed ? rule.afterStart() : verdict.get().unexplained().flatMap(rule::after));
+                    verdict.get().state() == State.Passed
+                            ? rule.afterStart()
+                            : verdict.get().unexplained().flatMap(rule::after));
             return trial(after.last(), Optional.of(new Step.Finish(after)));
         }
         pod.ifPresent(needed::add);
@@ -282,9 +291,11 @@ public final class TrialPlanner {
         if (status == null) {
             return false;
         }
-        boolean isCurrent = Objects.equals(status.observedGeneration(), cluster.getMetadata().getGeneration());
+        boolean isCurrent = Objects.equals(
+                status.observedGeneration(), cluster.getMetadata().getGeneration());
         return status.trials().stream()
-                .noneMatch(reported -> pool.name().equals(reported.pool()) && (isCurrent || reported.state() == State.Failed));
+                .noneMatch(reported ->
+                        pool.name().equals(reported.pool()) && (isCurrent || reported.state() == State.Failed));
     }
 
     private Trial trial(Result last, Optional<Step> step) {

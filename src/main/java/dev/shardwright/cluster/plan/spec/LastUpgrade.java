@@ -23,11 +23,15 @@ final class LastUpgrade {
 
     /** After a revert, and after the loss of the status, the Snapshots show it. */
     static UpgradeHold of(PlanContext s, UpgradeSnapshots snapshots) {
-        Predicate<UpgradeSnapshotStatus> hasBegun = status -> PendingUpgrade.hasLeft(status.from(), s.cluster(), s.seen());
-        Optional<UpgradeSnapshotStatus> newest =
-                s.bootstrap().uuid().stream().flatMap(snapshots::takenOf).filter(hasBegun).findFirst();
+        Predicate<UpgradeSnapshotStatus> hasBegun =
+                status -> PendingUpgrade.hasLeft(status.from(), s.cluster(), s.seen());
+        Optional<UpgradeSnapshotStatus> newest = s.bootstrap().uuid().stream()
+                .flatMap(snapshots::takenOf)
+                .filter(hasBegun)
+                .findFirst();
         Optional<UpgradeSnapshotStatus> stored = stored(s.cluster()).filter(hasBegun);
-        Optional<UpgradeSnapshotStatus> last = stored.map(status -> status.state() == State.Pending ? ended(status, newest) : status)
+        Optional<UpgradeSnapshotStatus> last = stored.map(
+                        status -> status.state() == State.Pending ? ended(status, newest) : status)
                 .or(() -> newest)
                 .map(status -> status.state() == State.Taken ? checked(status, snapshots) : status);
         // It would have data of the new version, under a name that promises the earlier one.
@@ -43,25 +47,26 @@ final class LastUpgrade {
     static String wayBack(ElasticCluster cluster) {
         return stored(cluster)
                         .filter(status -> status.state() == State.Taken)
-                        .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository " + status.repository()
-                                + " has the data of " + status.from() + " from " + status.startedAt())
+                        .map(status ->
+                                ". Snapshot " + status.snapshot() + " in SnapshotRepository " + status.repository()
+                                        + " has the data of " + status.from() + " from " + status.startedAt())
                         .orElse("")
                 + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
                 + " and, for the Snapshots of all upgrades, kubectl get essnap -l " + Labels.BEFORE_UPGRADE_OF;
     }
 
     private static UpgradeSnapshotStatus ended(UpgradeSnapshotStatus pending, Optional<UpgradeSnapshotStatus> newest) {
-        return newest.filter(taken -> taken.from().equals(pending.from()))
-                .orElseGet(() -> pending.toBuilder()
-                        .state(State.Skipped)
-                        .message("a node got the new version before a snapshot had succeeded")
-                        .build());
+        return newest.filter(taken -> taken.from().equals(pending.from())).orElseGet(() -> pending.toBuilder()
+                .state(State.Skipped)
+                .message("a node got the new version before a snapshot had succeeded")
+                .build());
     }
 
     private static UpgradeSnapshotStatus checked(UpgradeSnapshotStatus taken, UpgradeSnapshots snapshots) {
         String doubt =
                 switch (snapshots.named(taken.name()).map(snapshots::stateOf).orElse(null)) {
-                    case null -> "its Snapshot was deleted. The repository still has it, unless deletionPolicy was Delete";
+                    case null ->
+                        "its Snapshot was deleted. The repository still has it, unless deletionPolicy was Delete";
                     case UpgradeSnapshotRule.Failed(String why) -> why;
                     case UpgradeSnapshotRule.NotTrusted(String why) -> Conditions.shortened(why);
                     default -> null;

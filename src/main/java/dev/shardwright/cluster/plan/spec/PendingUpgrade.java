@@ -47,7 +47,8 @@ public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
                 && reported.isEmpty()
                 && seen.pods().stream().noneMatch(pod -> NodeCondition.of(pod).state() == NodeCondition.State.Member);
         if (deployed.size() > 1 || reported.size() > 1) {
-            return duringAnother(Stream.concat(deployed.stream(), reported.stream()).sorted().toList(), to.get());
+            return duringAnother(
+                    Stream.concat(deployed.stream(), reported.stream()).sorted().toList(), to.get());
         }
         boolean hasBegun = areDownWithNewer || (deployed.contains(to.get()) && hasWantedImage(cluster, seen, nodes));
         return hasBegun ? Optional.empty() : Optional.of(new PendingUpgrade(from.get(), to.get()));
@@ -82,9 +83,12 @@ public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
     }
 
     private static boolean hasWantedImage(ElasticCluster cluster, Observation seen, List<ObjectMeta> nodes) {
-        Set<String> wanted = new HashSet<>(Revision.digests(cluster, seen.secureSettings()).values());
+        Set<String> wanted =
+                new HashSet<>(Revision.digests(cluster, seen.secureSettings()).values());
         return ImageRule.isDeployed(cluster, seen)
-                || nodes.stream().anyMatch(node -> wanted.contains(Copies.of(node.getAnnotations()).get(Labels.REVISION)));
+                || nodes.stream()
+                        .anyMatch(node ->
+                                wanted.contains(Copies.of(node.getAnnotations()).get(Labels.REVISION)));
     }
 
     /** The metadata of all pods, and of the templates from which missing pods are created. */
@@ -94,10 +98,14 @@ public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
                 .map(pod -> pod.getMetadata().getName())
                 .collect(Collectors.toSet());
         Stream<ObjectMeta> templates = seen.statefulSets().stream()
-                .filter(set -> IntStream.range(0, PoolStatefulSet.hibernatedReplicas(set).orElse(set.getSpec().getReplicas()))
+                .filter(set -> IntStream.range(
+                                0,
+                                PoolStatefulSet.hibernatedReplicas(set)
+                                        .orElse(set.getSpec().getReplicas()))
                         .anyMatch(ordinal -> !staying.contains(set.getMetadata().getName() + "-" + ordinal)))
                 .map(set -> set.getSpec().getTemplate().getMetadata());
-        return Stream.concat(seen.pods().stream().map(Pod::getMetadata), templates).toList();
+        return Stream.concat(seen.pods().stream().map(Pod::getMetadata), templates)
+                .toList();
     }
 
     private static List<ElasticVersion> versions(Stream<String> texts) {

@@ -27,7 +27,8 @@ record SnapshotObstacle(String message, boolean lasts) {
     private static final Duration AFTER_START = Duration.ofMinutes(1);
 
     /** The result is empty only if the choice is a repository. */
-    static Optional<SnapshotObstacle> of(PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
+    static Optional<SnapshotObstacle> of(
+            PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
         if (choice instanceof UpgradeSnapshotRule.NoRepository) {
             return obstacle("the cluster has no writable SnapshotRepository", true);
         }
@@ -44,10 +45,13 @@ record SnapshotObstacle(String message, boolean lasts) {
         Optional<ClusterHealth> health =
                 s.seen().elasticsearch().fresh(s.now(), BootstrapView.FRESH).map(ElasticsearchFacts.Known::health);
         if (health.isEmpty() || !s.bootstrap().isOver()) {
-            return obstacle("Elasticsearch does not answer", !isUnasked(s) && members(s).anyMatch(node -> staysDown(node, s)));
+            return obstacle(
+                    "Elasticsearch does not answer", !isUnasked(s) && members(s).anyMatch(node -> staysDown(node, s)));
         }
         if (health.get().status() == ClusterHealth.Status.RED) {
-            return obstacle("the health of the cluster is red", !hasStartingNode(s) && health.get().initializingShards() == 0);
+            return obstacle(
+                    "the health of the cluster is red",
+                    !hasStartingNode(s) && health.get().initializingShards() == 0);
         }
         return members(s)
                 .filter(node -> node.member().isPresent() && node.condition().state() == NodeCondition.State.Leaving)
@@ -89,7 +93,8 @@ record SnapshotObstacle(String message, boolean lasts) {
 
     private static boolean wasEdited(SnapshotRepository repository) {
         return Conditions.find(repository, "Ready")
-                .filter(ready -> !Objects.equals(ready.getObservedGeneration(), repository.getMetadata().getGeneration()))
+                .filter(ready -> !Objects.equals(
+                        ready.getObservedGeneration(), repository.getMetadata().getGeneration()))
                 .isPresent();
     }
 

@@ -172,7 +172,8 @@ public enum SpecRule {
         String ofImage = ImageRule.falseVersions(seen).isEmpty()
                 ? ""
                 : ". Nodes got their version from spec.image: keep version and image the same";
-        String wayBack = running.stream().anyMatch(v -> v.compareTo(wanted.get()) > 0) ? LastUpgrade.wayBack(cluster) : "";
+        String wayBack =
+                running.stream().anyMatch(v -> v.compareTo(wanted.get()) > 0) ? LastUpgrade.wayBack(cluster) : "";
         // Nodes cannot go back, so the order of releases never stops an upgrade that has begun.
         boolean begun = Stream.concat(
                         running.stream(), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))

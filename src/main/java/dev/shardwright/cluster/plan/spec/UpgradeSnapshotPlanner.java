@@ -57,7 +57,8 @@ public final class UpgradeSnapshotPlanner {
         this.stored = LastUpgrade.stored(s.cluster()).filter(upgrade::isOf);
         Optional<UpgradeSnapshotStatus> current = stored.filter(status -> !isOutdated(status));
         this.since = current.flatMap(status -> Timestamps.parse(status.since()));
-        this.attempts = current.map(status -> snapshots.attempts(s.cluster(), status)).orElse(List.of());
+        this.attempts =
+                current.map(status -> snapshots.attempts(s.cluster(), status)).orElse(List.of());
     }
 
     /** @param startsPod whether a node would get a new pod now, if nothing waited for the snapshot */
@@ -88,7 +89,9 @@ public final class UpgradeSnapshotPlanner {
 
     private UpgradeHold decide(BooleanSupplier startsPod) {
         if (Boolean.FALSE.equals(s.cluster().getSpec().update().snapshotBeforeUpgrade())) {
-            return was(State.Taken) ? UpgradeHold.reporting(stored) : withoutClock(skipped("spec.update.snapshotBeforeUpgrade is false"));
+            return was(State.Taken)
+                    ? UpgradeHold.reporting(stored)
+                    : withoutClock(skipped("spec.update.snapshotBeforeUpgrade is false"));
         }
         // An upgrade that another rule blocks for days must not take a snapshot every hour.
         boolean hasTemplate = s.seen().versions().contains(upgrade.to().toString());
@@ -134,7 +137,8 @@ public final class UpgradeSnapshotPlanner {
         if (!s.now().isBefore(due)) {
             return start(due);
         }
-        String message = why + ". The next attempt is at " + Timestamps.text(due) + ", or when you delete this Snapshot";
+        String message =
+                why + ". The next attempt is at " + Timestamps.text(due) + ", or when you delete this Snapshot";
         return hold(status(State.Pending, message), isRequired(), Optional.empty());
     }
 
@@ -147,11 +151,14 @@ public final class UpgradeSnapshotPlanner {
             return withoutClock(impossible(obstacle.get().message()));
         }
         if (!isNextStep()) {
-            return withoutClock(result(status(State.Pending, "it is taken when the nodes run, and the upgrade can start")));
+            return withoutClock(
+                    result(status(State.Pending, "it is taken when the nodes run, and the upgrade can start")));
         }
         boolean isLate = s.now().isAfter(due.plus(UNKNOWN)) && !SnapshotObstacle.isUnasked(s);
         if (obstacle.isPresent()) {
-            return isLate ? impossible(obstacle.get().message()) : waiting(obstacle.get().message());
+            return isLate
+                    ? impossible(obstacle.get().message())
+                    : waiting(obstacle.get().message());
         }
         return create(((UpgradeSnapshotRule.Take) choice).repository(), isLate);
     }
@@ -163,7 +170,8 @@ public final class UpgradeSnapshotPlanner {
                 .repository(repository)
                 .build();
         if (isLate && !isRequired()) {
-            return stored.filter(last -> last.repository() != null && last.name() == null).isEmpty()
+            return stored.filter(last -> last.repository() != null && last.name() == null)
+                            .isEmpty()
                     ? renewal()
                     : result(status.toBuilder()
                             .state(State.Skipped)
@@ -180,17 +188,23 @@ public final class UpgradeSnapshotPlanner {
     /** The later the snapshot is, the fewer writes it lacks. */
     private boolean isNextStep() {
         ElasticClusterSpec spec = s.cluster().getSpec();
-        return s.problems().isEmpty() && !spec.paused() && !spec.hibernate() && s.trials().havePassed();
+        return s.problems().isEmpty()
+                && !spec.paused()
+                && !spec.hibernate()
+                && s.trials().havePassed();
     }
 
     /** This time does not count for {@link #UNKNOWN}. */
     private UpgradeHold withoutClock(UpgradeHold hold) {
-        return attempts.isEmpty() ? hold.with(hold.status().orElseThrow().toBuilder().since(null).build()) : hold;
+        return attempts.isEmpty()
+                ? hold.with(hold.status().orElseThrow().toBuilder().since(null).build())
+                : hold;
     }
 
     private UpgradeHold renewal() {
-        UpgradeSnapshotStatus status =
-                status(State.Pending, "a new one is due").toBuilder().since(null).build();
+        UpgradeSnapshotStatus status = status(State.Pending, "a new one is due").toBuilder()
+                .since(null)
+                .build();
         return hold(status, false, Optional.empty());
     }
 
@@ -223,7 +237,9 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeSnapshotStatus status(State state, String message) {
-        return (attempts.isEmpty() ? UpgradeSnapshotStatusBuilder.builder().state(state) : UpgradeSnapshots.describe(attempts.getLast(), state))
+        return (attempts.isEmpty()
+                        ? UpgradeSnapshotStatusBuilder.builder().state(state)
+                        : UpgradeSnapshots.describe(attempts.getLast(), state))
                 .from(upgrade.from().toString())
                 .to(upgrade.to().toString())
                 .since(Timestamps.text(since.orElse(s.now())))

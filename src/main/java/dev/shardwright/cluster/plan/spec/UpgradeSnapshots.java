@@ -59,7 +59,8 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
 
     /** Only a snapshot that is a way back is shown with its name in the repository. */
     static UpgradeSnapshotStatusBuilder describe(Snapshot snapshot, UpgradeSnapshotStatus.State state) {
-        SnapshotStatus status = state == UpgradeSnapshotStatus.State.Taken ? snapshot.getStatus() : SnapshotStatus.none();
+        SnapshotStatus status =
+                state == UpgradeSnapshotStatus.State.Taken ? snapshot.getStatus() : SnapshotStatus.none();
         return UpgradeSnapshotStatusBuilder.builder()
                 .state(state)
                 .name(snapshot.getMetadata().getName())

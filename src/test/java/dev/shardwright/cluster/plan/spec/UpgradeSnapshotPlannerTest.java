@@ -48,13 +48,15 @@ class UpgradeSnapshotPlannerTest {
 
     @Test
     void snapshotOfTheWholeClusterIsCreatedAfterItsWaitIsStored() {
-        assertThat(reconcile(upgrade()).pools()).allMatch(target -> target.pool().isEmpty());
+        assertThat(reconcile(upgrade()).pools())
+                .allMatch(target -> target.pool().isEmpty());
         assertThat(snapshots).isEmpty();
         settle(upgrade());
         assertThat(snapshots).singleElement().satisfies(snapshot -> {
             assertThat(snapshot.getMetadata().getName()).matches("es-before-8.19.21-[0-9a-f]{10}");
             assertThat(snapshot.getMetadata().getOwnerReferences()).isEmpty();
-            assertThat(snapshot.getMetadata().getLabels()).containsOnlyKeys(Labels.BEFORE_UPGRADE_OF, Labels.CLUSTER_UUID);
+            assertThat(snapshot.getMetadata().getLabels())
+                    .containsOnlyKeys(Labels.BEFORE_UPGRADE_OF, Labels.CLUSTER_UUID);
             assertThat(snapshot.getSpec().indices()).isEmpty();
             assertThat(snapshot.getSpec().includeGlobalState()).isTrue();
         });
@@ -94,7 +96,12 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WrongKey, Stalled", "ClusterChanging, Reconciling", "UnknownClient, Reconciling", "StorageNotDurable, Stalled"})
+    @CsvSource({
+        "WrongKey, Stalled",
+        "ClusterChanging, Reconciling",
+        "UnknownClient, Reconciling",
+        "StorageNotDurable, Stalled"
+    })
     void isImpossibleIfTheRepositoryNeedsAUserOrARestart(String reason, String condition) {
         repositories = List.of(repository(
                 "backups",
@@ -127,7 +134,8 @@ class UpgradeSnapshotPlannerTest {
     void operatorThatHasJustStartedDoesNotGiveUp() {
         reconcile(upgrade());
         waitLong();
-        assertThat(settle(upgrade().facts(ElasticsearchFacts.NONE)).upgrade().holds()).isTrue();
+        assertThat(settle(upgrade().facts(ElasticsearchFacts.NONE)).upgrade().holds())
+                .isTrue();
     }
 
     @Test
@@ -150,7 +158,10 @@ class UpgradeSnapshotPlannerTest {
     @Test
     void snapshotThatHangsIsGivenUpAndDoesNotStartLater() {
         settle(upgrade());
-        snapshots.getLast().getMetadata().setCreationTimestamp(NOW.minus(Duration.ofHours(13)).toString());
+        snapshots
+                .getLast()
+                .getMetadata()
+                .setCreationTimestamp(NOW.minus(Duration.ofHours(13)).toString());
         assertImpossible(upgrade(), "has not ended");
         assertThat(settle(released().current("es-data-1")).actions())
                 .contains(new KubernetesAction.CancelSnapshot(snapshots.getLast()));
@@ -164,8 +175,10 @@ class UpgradeSnapshotPlannerTest {
         succeed();
         end(snapshots.getLast(), "Completed", NOW.minus(Duration.ofDays(2)));
         Scene blocked = upgrade().answers(a -> a.shards("logs/0: es-data-0", "logs/1: es-data-1"));
-        assertThat(settle(blocked).nodes()).anyMatch(node -> node.blockedBy().equals(Optional.of(NodeRule.OnlyCopyOfShard)));
-        assertThat(settle(blocked.away("es-data-0")).pools()).allMatch(target -> target.pool().isEmpty());
+        assertThat(settle(blocked).nodes())
+                .anyMatch(node -> node.blockedBy().equals(Optional.of(NodeRule.OnlyCopyOfShard)));
+        assertThat(settle(blocked.away("es-data-0")).pools())
+                .allMatch(target -> target.pool().isEmpty());
         assertThat(snapshots).hasSize(1);
         assertThat(settle(released()).nodes()).allMatch(node -> !node.passed(NodeRule.SnapshotNotTaken));
         assertThat(snapshots).hasSize(2);
@@ -186,7 +199,11 @@ class UpgradeSnapshotPlannerTest {
 
     @Test
     void onlyALargerStepDuringAnUpgradeIsANewUpgrade() {
-        Observation mixed = released().version("8.18.1", "8.18.2").current("es-data-1").facts(ElasticsearchFacts.NONE).observe();
+        Observation mixed = released()
+                .version("8.18.1", "8.18.2")
+                .current("es-data-1")
+                .facts(ElasticsearchFacts.NONE)
+                .observe();
         assertThat(List.of("8.18.2", "8.18.3", "8.19.21", "9.0.8"))
                 .map(to -> PendingUpgrade.of(released().version("8.18.1", to).wanted(), mixed)
                         .map(upgrade -> upgrade.from().toString())
@@ -256,7 +273,9 @@ class UpgradeSnapshotPlannerTest {
     }
 
     private void waitLong() {
-        status = status.toBuilder().since(NOW.minus(Duration.ofMinutes(11)).toString()).build();
+        status = status.toBuilder()
+                .since(NOW.minus(Duration.ofMinutes(11)).toString())
+                .build();
     }
 
     private static Scene upgrade() {
@@ -283,7 +302,12 @@ class UpgradeSnapshotPlannerTest {
             cluster.setStatus(json.convertValue(stored.putPOJO("upgradeSnapshot", status), ElasticClusterStatus.class));
         }
         Plan plan = Planner.plan(
-                cluster, scene.observe(), Optional.of(new UpgradeSnapshots(repositories, snapshots)), List.of(), NOW, Set.of());
+                cluster,
+                scene.observe(),
+                Optional.of(new UpgradeSnapshots(repositories, snapshots)),
+                List.of(),
+                NOW,
+                Set.of());
         status = plan.upgrade().status().orElse(null);
         for (KubernetesAction action : plan.actions()) {
             if (action instanceof KubernetesAction.CreateSnapshot(var snapshot)) {
