@@ -54,7 +54,7 @@ class OwnRegistrationsTest {
 
     private List<String> registerAndRemove() {
         own.register(new Cluster(), wanted);
-        own.remove(new Cluster(), "r");
+        own.remove(new Cluster(), "r", "its SnapshotRepository is deleted");
         return sent;
     }
 
