@@ -171,13 +171,14 @@ class WayBackTest {
         try (Repeatedly writer = Repeatedly.every("orders", Duration.ofMillis(500), () -> order(search.elastic()))) {
             page.shell(editAndWait[0]);
             Waiting.until(
-                    "an eviction during the snapshot",
-                    SOON,
+                    "the snapshot", SOON,
                     search::progress,
                     () -> !elastic.get("/_snapshot/backups/_current")
                                     .path("snapshots")
                                     .isEmpty()
-                            && namespace.client().pods().resource(old).evict());
+                            );
+            // The budget refuses a drain during a snapshot. An eviction for lack of memory does not ask it.
+            namespace.client().pods().resource(old).withGracePeriod(1).delete();
             Waiting.until("a new pod " + EVICTED, SOON, search::progress, () -> search.pod(EVICTED)
                     .filter(pod -> !Pods.uid(pod).equals(Pods.uid(old)))
                     .isPresent());
