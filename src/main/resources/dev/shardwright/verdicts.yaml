@@ -12,7 +12,7 @@
 defaults:
   dryRun|paused|suspend|hibernate|readOnly|allowSecondWriter|allowDeletionWithoutSnapshot|requireSnapshot.proof: false
   http.tls.disabled|networkPolicy.disabled|template.spec.(partial|ignoreUnavailable): false
-  template.spec.includeGlobalState|(update.)?snapshotBeforeUpgrade: true
+  template.spec.includeGlobalState|snapshotBeforeUpgrade: true
   template.spec.indices: ["*"]
   http.tls.(clientCAs|subjectAltNames|trustSecrets)|transport.trustedCAs|update.ignoreRules: []
   roles.NAME.(cluster|indices|applications): []
@@ -265,10 +265,11 @@ rules:
     edits:
       - {field: drill|requireSnapshot, is: [added]}
       - {field: drill.throwAwayCluster.(replicas|storage.size|resources.*)|drill.indices, is: [raised, extended]}
-      - {field: "requireSnapshot.proof|(template.spec.)?samples|update.minReadySeconds|(update.)?snapshotBeforeUpgrade", is: [raised]}
+      - {field: "requireSnapshot.proof|(template.spec.)?samples|update.minReadySeconds|snapshotBeforeUpgrade", is: [raised]}
       - {field: allowDeletionWithoutSnapshot|allowSecondWriter|update.ignoreRules|template.spec.partial, is: [lowered, reduced]}
       - {field: update.maxUnavailable, is: [lowered], unless: edit.value == 0}
       - {field: update.trial, if: edit.value == 'Required' || edit.old == 'Never'}
+      - {field: update.snapshotBeforeUpgrade, if: edit.value == true || edit.old == false}
       - {field: restoreFrom.ifNone, if: edit.value == 'Wait'}
       - {field: existing, if: edit.old == 'Adopt'}
       - {field: succeeds, is: [removed]}
