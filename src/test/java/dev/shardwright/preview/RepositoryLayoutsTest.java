@@ -1,5 +1,6 @@
 package dev.shardwright.preview;
 
+import java.net.InetAddress;
 import static dev.shardwright.preview.PreviewFiles.CLUSTER;
 import static dev.shardwright.preview.PreviewFiles.cluster;
 import static dev.shardwright.preview.PreviewFiles.secret;
@@ -328,7 +329,7 @@ class RepositoryLayoutsTest {
             })
     void remoteReferencesCanBeRefused(String field) throws IOException {
         AtomicInteger requests = new AtomicInteger();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             requests.incrementAndGet();
             exchange.sendResponseHeaders(404, -1);
