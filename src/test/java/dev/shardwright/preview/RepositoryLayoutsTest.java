@@ -1,6 +1,5 @@
 package dev.shardwright.preview;
 
-import java.net.InetAddress;
 import static dev.shardwright.preview.PreviewFiles.CLUSTER;
 import static dev.shardwright.preview.PreviewFiles.cluster;
 import static dev.shardwright.preview.PreviewFiles.secret;
@@ -10,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.command.CommandRun;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

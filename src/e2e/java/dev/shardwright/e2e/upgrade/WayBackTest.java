@@ -170,13 +170,9 @@ class WayBackTest {
         String[] editAndWait = page.block("\"check\": null").split("\n", 2);
         try (Repeatedly writer = Repeatedly.every("orders", Duration.ofMillis(500), () -> order(search.elastic()))) {
             page.shell(editAndWait[0]);
-            Waiting.until(
-                    "the snapshot", SOON,
-                    search::progress,
-                    () -> !elastic.get("/_snapshot/backups/_current")
-                                    .path("snapshots")
-                                    .isEmpty()
-                            );
+            Waiting.until("the snapshot", SOON, search::progress, () -> !elastic.get("/_snapshot/backups/_current")
+                    .path("snapshots")
+                    .isEmpty());
             // The budget refuses a drain during a snapshot. An eviction for lack of memory does not ask it.
             namespace.client().pods().resource(old).withGracePeriod(1).delete();
             Waiting.until("a new pod " + EVICTED, SOON, search::progress, () -> search.pod(EVICTED)
