@@ -85,6 +85,8 @@ record NodeComparison(PlainObject cluster, JsonNode answer) {
         }
         List<String> options = Json.texts(node.at("/jvm/input_arguments"));
         written.javaOptions().stream()
+                // Java reports the content of such a file in place of the option.
+                .filter(option -> !option.startsWith("-XX:VMOptionsFile="))
                 .filter(option ->
                         !options.contains(option) && !VARIABLE.matcher(option).find())
                 .forEach(option -> found.add("runs without the Java option " + option));

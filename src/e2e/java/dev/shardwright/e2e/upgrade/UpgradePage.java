@@ -20,8 +20,8 @@ record UpgradePage(TestNamespace namespace, List<String> blocks) {
 
     static UpgradePage read(TestNamespace namespace, S3Server storage) throws IOException {
         String page = Files.readString(Path.of("docs/upgrade-elasticsearch.md"))
-                .replace("8.19.21", AVAILABLE.major(8))
-                .replace("9.5.3", AVAILABLE.major(9))
+                .replaceAll("\\b8\\.\\d+\\.\\d+", AVAILABLE.major(8))
+                .replaceAll("\\b9\\.\\d+\\.\\d+", AVAILABLE.major(9))
                 .replace("region: eu-central-1", location(storage))
                 .replace("replicas: 3", "replicas: 1, resources: " + NodeMemory.SMALL)
                 .replace("10Gi", "1Gi")
