@@ -47,12 +47,6 @@ record Selector(List<Requirement> requirements) {
         private boolean isLabel() {
             return isIn() && values.size() == 1;
         }
-
-        private String text() {
-            return isLabel()
-                    ? key + ": " + values.getFirst()
-                    : key + " " + operator + (values.isEmpty() ? "" : " " + values);
-        }
     }
 
     /** Reads matchLabels and matchExpressions, or else a plain mapping of labels. */
@@ -108,8 +102,12 @@ record Selector(List<Requirement> requirements) {
         return json;
     }
 
-    /** The form for a message. */
+    /** The form for a message, which a user can paste into YAML. */
     String text() {
-        return requirements.stream().map(Requirement::text).collect(Collectors.joining(", ", "{", "}"));
+        return requirements.stream().allMatch(Requirement::isLabel)
+                ? requirements.stream()
+                        .map(each -> each.key + ": " + each.values.getFirst())
+                        .collect(Collectors.joining(", ", "{", "}"))
+                : toJson().toString();
     }
 }

@@ -92,7 +92,8 @@ record SelectorRule(Selector old, List<PodGroup> groups) {
         return successor()
                 .map(selector -> "Select " + selector.text())
                 .orElseGet(() -> owners().isEmpty()
-                        ? "Select the new pods by " + Labels.CLUSTER + ", " + Labels.POOL + " or " + Labels.KIBANA
+                        ? (changesMeaning() ? "Exclude" : "Select") + " the new pods by " + Labels.CLUSTER + ", "
+                                + Labels.POOL + " or " + Labels.KIBANA
                         : "Write one rule for each of " + String.join(", ", owners()) + ", with " + Labels.POOL
                                 + " for a pool");
     }

@@ -120,6 +120,7 @@ class ConvertSelectorsTest {
         GlobalNetworkPolicy | prod | {selector: ES/cluster-name == 'shop'}                                  | SW/cluster
         PodDisruptionBudget | prod | {maxUnavailable: 1, selector: {matchLabels: {ES/node-data: 'true'}}}   | several resources
         PodChaos            | prod | {selector: {labelSelectors: {ES/cluster-name: shop}}}                  | {SW/cluster: shop}
+        NetworkPolicy       | prod | {podSelector: {matchExpressions: [{key: common.k8s.elastic.co/type, operator: DoesNotExist}, {key: app, operator: DoesNotExist}]}} | Exclude the new pods
         Unknown             | prod | {targets: {matchExpressions: [{key: ES/cluster-name, operator: DoesNotExist}]}} | SW/cluster
         """)
     void selectorOfAnotherObjectIsAWarning(String kind, String namespace, String spec, String advice) {

@@ -60,7 +60,8 @@ record StructureCheck(JsonNode spec, List<Violation> found) {
             case "object" -> unless(value.isObject(), "must be an object with fields");
             case "array" -> unless(value.isArray(), "must be a list");
             case "string" -> unless(value.isTextual(), "must be a text" + (isPlain(value) ? ": put it in quotes" : ""));
-            case "integer" -> unless(whole, "must be a whole number" + (value.isTextual() ? " without quotes" : ""));
+            case "integer" ->
+                unless(whole, "must be a whole number" + (value.isTextual() ? " without quotes or a unit" : ""));
             case "number" -> unless(value.isNumber(), "must be a number");
             case "boolean" -> unless(value.isBoolean(), "must be true or false, without quotes");
             default -> Optional.empty();
