@@ -46,15 +46,15 @@ final class OtherObjects {
             }
         }
         Set<String> variables = plain.change() == Change.NEW ? Set.of() : Placeholders.in(user.json());
-        Surroundings surroundings = new Surroundings(user, before);
+        IndirectDependencies indirect = new IndirectDependencies(user, before);
         for (Manifest other : changed) {
             if (variables.stream().anyMatch(name -> other.json().findValue(name) != null)) {
                 return report.unknown("the values of its placeholders: " + other.id() + " has changed");
             }
-            if (surroundings.affectsTraffic(other) && differs(other.id())) {
+            if (indirect.affectsTraffic(other) && differs(other.id())) {
                 report = report.notJudging(
                         "whether its connections still work: " + other.id() + " is new, changed or removed");
-            } else if (surroundings.isSuppliedBy(other) && differs(other.id())) {
+            } else if (indirect.isSuppliedBy(other) && differs(other.id())) {
                 report = report.notJudging("it can depend on " + other.id() + ", which is changed or removed");
             }
             if (user.id().namespace().isEmpty()
@@ -67,7 +67,7 @@ final class OtherObjects {
     }
 
     private boolean differs(ResourceId id) {
-        return !UsedContent.of(id, after).equalsThatOf(UsedContent.of(id, before));
+        return !UsedContent.of(id, after).hasSameValuesAs(UsedContent.of(id, before));
     }
 
     private ResourceReport misspelled(ResourceReport report, Reference reference) {
@@ -101,7 +101,7 @@ final class OtherObjects {
         UsedContent is = new UsedContent(next, reference.keys());
         ResourceId target = next.getFirst().id();
         boolean restarts = reference.use() == Use.RESTART;
-        if (restarts && !is.equalsThatOf(was) && !(next.size() == 1 && isCompared(next.getFirst(), user))) {
+        if (restarts && !is.hasSameValuesAs(was) && !(next.size() == 1 && isCompared(next.getFirst(), user))) {
             return report.unknown(
                     "whether pods restart: they do if the changed " + target + " gives them other values");
         }

@@ -79,7 +79,7 @@ final class UsedContent {
         }
     }
 
-    boolean equalsThatOf(UsedContent old) {
+    boolean hasSameValuesAs(UsedContent old) {
         return values.equals(old.values);
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Finds the objects of other products on which a resource can depend, although its spec does not name them. */
-record Surroundings(Manifest user, List<Manifest> before) {
+record IndirectDependencies(Manifest user, List<Manifest> before) {
     /** Whether an object decides how its pods are reached. Its Services begin with its name. */
     boolean affectsTraffic(Manifest other) {
         String kind = other.id().kind();
