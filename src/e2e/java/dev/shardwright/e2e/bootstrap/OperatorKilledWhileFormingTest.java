@@ -14,9 +14,12 @@ import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Sampler;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -38,6 +41,7 @@ class OperatorKilledWhileFormingTest {
 
     private final long seed = Long.getLong("e2e.seed", System.nanoTime());
     private final Random random = new Random(seed);
+    private int kills;
 
     @BeforeEach
     void ready(Operator operator) {
@@ -53,61 +57,64 @@ class OperatorKilledWhileFormingTest {
     @Test
     @DisplayName("operator killed at 10 random moments of the formation: one UUID, green")
     void tenMoments(TestNamespaces namespaces, Operator operator) {
-        int kills = 0;
         while (kills < KILLS) {
-            int hits = form(namespaces, operator, KILLS - kills, LONGEST_PAUSE_MILLIS);
-            assertThat(hits).as("kills while this cluster formed").isPositive();
-            kills += hits;
+            int before = kills;
+            form(namespaces, cluster -> {
+                while (kills < KILLS
+                        && !Waiting.within(Duration.ofMillis(random.nextInt(LONGEST_PAUSE_MILLIS)), cluster::isGreen)) {
+                    kill(operator, cluster);
+                }
+            });
+            assertThat(kills - before).as("kills while this cluster formed").isPositive();
         }
     }
 
     @Test
-    @DisplayName("two operator replicas, the leader killed while the cluster forms: one UUID, green")
+    @DisplayName("two operator replicas, the leader killed at each stage of the formation: one UUID, green")
     void leaderKilled(TestNamespaces namespaces, Operator operator) {
         operator.scale(2);
+
+        form(namespaces, cluster -> {
+            killLeaderAt("the first pod", operator, cluster, () -> !cluster.pods().isEmpty());
+            killLeaderAt("a ready node", operator, cluster, () -> cluster.pods().stream()
+                    .anyMatch(Readiness::isPodReady));
+            killLeaderAt("the UUID", operator, cluster, () -> uuid(cluster).isPresent());
+            awaitLeader(operator);
+        });
+    }
+
+    private void killLeaderAt(String stage, Operator operator, Cluster cluster, Callable<Boolean> reached) {
+        awaitLeader(operator);
+        Waiting.until(stage, Cluster.FORMATION, cluster::progress, reached);
+        kill(operator, cluster);
+    }
+
+    private static void awaitLeader(Operator operator) {
+        operator.awaitReady();
         Waiting.until("a leader", Duration.ofMinutes(1), () -> "", () -> operator.leader()
                 .isPresent());
-
-        assertThat(form(namespaces, operator, 2, LONGEST_PAUSE_MILLIS))
-                .as("kills while a cluster formed")
-                .isPositive();
     }
 
-    @Test
-    @DisplayName("operator killed once in each of 10 formations, at random: one UUID, green")
-    void tenFormations(TestNamespaces namespaces, Operator operator) {
-        int kills = 0;
-        for (int i = 0; i < KILLS; i++) {
-            kills += form(namespaces, operator, 1, LONGEST_PAUSE_MILLIS * 3);
-        }
-        assertThat(kills).as("kills while a cluster formed").isGreaterThanOrEqualTo(KILLS / 2);
+    private void kill(Operator operator, Cluster cluster) {
+        kills++;
+        Console.print("  kill %d: %s".formatted(kills, cluster.progress()));
+        operator.kill();
     }
 
-    /** Forms a cluster of three nodes and kills the operator up to {@code kills} times. Returns the number of kills. */
-    private int form(TestNamespaces namespaces, Operator operator, int kills, int longestPauseMillis) {
-        var namespace = namespaces.open("forming");
-        Instant began = Instant.now();
-        Cluster cluster = namespace.apply(ClusterManifest.load("mixed"));
-        int done = 0;
-        try (Sampler<String> uuids =
-                Sampler.every(Duration.ofSeconds(1), () -> cluster.status().map(ElasticClusterStatus::clusterUUID))) {
-
-            while (done < kills
-                    && !Waiting.within(Duration.ofMillis(random.nextInt(longestPauseMillis)), cluster::isGreen)) {
-                Console.print("  kill %d, %.1f s into the formation: %s"
-                        .formatted(
-                                done + 1,
-                                Duration.between(began, Instant.now()).toMillis() / 1000.0,
-                                cluster.progress()));
-                operator.kill();
-                done++;
-            }
+    /** Forms a cluster of three nodes, and checks that it had only one UUID. */
+    private static void form(TestNamespaces namespaces, Consumer<Cluster> meanwhile) {
+        Cluster cluster = namespaces.open("forming").apply(ClusterManifest.load("mixed"));
+        try (Sampler<String> uuids = Sampler.every(Duration.ofSeconds(1), () -> uuid(cluster))) {
+            meanwhile.accept(cluster);
             cluster.awaitGreen();
             assertThat(uuids.seen()).as("UUIDs that the status has reported").isSubsetOf(cluster.uuid());
         }
         assertThat(cluster.elastic().uuids()).as("UUIDs that the nodes report").containsExactly(cluster.uuid());
         assertThat(cluster.elastic().nodes()).hasSize(3);
-        namespace.delete();
-        return done;
+        cluster.namespace().delete();
+    }
+
+    private static Optional<String> uuid(Cluster cluster) {
+        return cluster.status().map(ElasticClusterStatus::clusterUUID);
     }
 }
