@@ -15,6 +15,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Labels;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -31,7 +32,7 @@ class LastResortTest {
     private static final String TOOL = "deploy/last-resort/unsafe-bootstrap";
 
     @Test
-    @DisplayName("the advice keeps the surviving volumes, and all their documents come back under a new UUID")
+    @DisplayName("Stalled names the lost volumes, and all documents of the others come back under a new UUID")
     void survivorsKeepTheirDocuments(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("last-resort");
@@ -61,9 +62,16 @@ class LastResortTest {
                 "pvc/data-mixed-node-1",
                 "pvc/data-mixed-node-2");
         Command.run("kubectl", "-n", namespace.name(), "delete", "--now", "pod/mixed-node-1", "pod/mixed-node-2");
-        assertThat(cluster.awaitStalledMessage("cannot elect a master", Duration.ofMinutes(12))
-                        .getMessage())
+        Condition stalled = cluster.awaitStalledMessage("cannot elect a master", Duration.ofMinutes(12));
+        assertThat(stalled.getReason()).isEqualTo("CannotElectMaster");
+        assertThat(stalled.getMessage())
+                .contains("In use: data-mixed-node-0.", "state: data-mixed-node-1, data-mixed-node-2.")
                 .contains("delete no claim", "There is no snapshot");
+        assertThat(cluster.claims())
+                .filteredOn(claim -> claim.getMetadata().getLabels().containsKey(Labels.CLUSTER_UUID))
+                .extracting(claim -> claim.getMetadata().getName())
+                .as("claims with the cluster UUID")
+                .containsExactlyInAnyOrder("data-mixed-node-0", "data-mixed-data-0");
         assertThatThrownBy(() -> Command.run(TOOL, namespace.name(), "mixed", old, "mixed-node-0"))
                 .as("while nodes run")
                 .isInstanceOf(IllegalStateException.class);
