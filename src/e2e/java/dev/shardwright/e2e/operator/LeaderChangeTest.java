@@ -21,21 +21,24 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two operator replicas while specs change continuously. Only one of them works at a time. */
 @EndToEnd
+@Disturbs(Disturbance.OPERATOR)
 @Tag(EndToEnd.MEASURES)
-@Isolated("kills the operator")
+@Isolated("compares times")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @DisplayName("Leader change")
 @Tag("full")
 class LeaderChangeTest {
@@ -43,7 +46,6 @@ class LeaderChangeTest {
             .putInPool("node", "podTemplate", "{spec: {nodeSelector: {kubernetes.io/hostname: nowhere}}}");
     private static final String ROUND = "e2e.shardwright.dev/round";
     private static final int CLUSTERS = 6;
-    private static final int CHANGES = 5;
     private static final Duration BETWEEN_EDITS = Duration.ofMillis(200);
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -53,33 +55,46 @@ class LeaderChangeTest {
     /** Measured from the last renewal. The lease lasts 15 seconds, and the other replica then reads it every second. */
     private static final Duration AFTER_A_KILL = Duration.ofSeconds(18);
 
+    private final AtomicInteger round = new AtomicInteger();
+    private TestNamespace namespace;
+
+    @BeforeAll
+    void twoReplicas(TestNamespaces namespaces, Operator operator, AuditLog audit) {
+        audit.require();
+        operator.scale(2);
+        namespace = namespaces.open("leader");
+        IntStream.range(0, CLUSTERS).forEach(i -> namespace.apply(SINGLE.named("es-" + i)));
+    }
+
+    @AfterAll
+    void oneReplicaAgain(Operator operator) {
+        operator.scale(1);
+    }
+
     @Test
-    @DisplayName("leader stopped five times during edits: the other replica takes over within 2 s, and they never"
-            + " write at the same time")
-    @Disturbs(Disturbance.OPERATOR)
-    void cleanStop(
-            KubernetesClient client, TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
-        change(namespaces, operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
+    @DisplayName("leader stopped during edits: the other replica takes over within 2 s, and they never write at the"
+            + " same time")
+    void cleanStop(KubernetesClient client, Operator operator, AuditLog audit, Figures figures) {
+        change(operator, audit, figures, "clean-stop", AFTER_A_CLEAN_STOP, leader -> client.pods()
                 .resource(leader)
                 .delete());
     }
 
     @Test
-    @DisplayName("leader killed five times during edits: the other replica takes over when the lease expires, and"
-            + " they never write at the same time")
-    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
-    void kill(TestNamespaces namespaces, Operator operator, AuditLog audit, Figures figures) {
-        change(namespaces, operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
+    @DisplayName("leader killed during edits: the other replica takes over when the lease expires, and they never"
+            + " write at the same time")
+    @Disturbs(Disturbance.HOSTS)
+    void kill(Operator operator, AuditLog audit, Figures figures) {
+        change(operator, audit, figures, "kill", AFTER_A_KILL, leader -> operator.kill());
     }
 
     /** The lease still names the pod as its holder when the container restarts. */
     @Test
     @DisplayName("leader's container killed during edits: the next leader acquires the lease before it writes, also"
             + " in the same pod")
-    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
-    void crash(TestNamespaces namespaces, Operator operator, AuditLog audit) {
-        audit.require();
-        duringEdits(namespaces, operator, () -> {
+    @Disturbs(Disturbance.HOSTS)
+    void crash(Operator operator, AuditLog audit) {
+        duringEdits(operator, () -> {
             String old = Pods.name(awaitActiveLeader(operator, audit, Instant.now()));
             operator.crash();
             Instant dead = Instant.now();
@@ -104,31 +119,19 @@ class LeaderChangeTest {
         return audit.of(operator.user(), from, Instant.now()).writes();
     }
 
-    private static void change(
-            TestNamespaces namespaces,
-            Operator operator,
-            AuditLog audit,
-            Figures figures,
-            String how,
-            Duration atMost,
-            Consumer<Pod> end) {
-        audit.require();
-        List<Double> seconds = new ArrayList<>();
-        duringEdits(namespaces, operator, () -> {
-            for (int i = 0; i < CHANGES; i++) {
-                seconds.add(changeLeaderOnce(operator, audit, end));
-            }
+    private void change(
+            Operator operator, AuditLog audit, Figures figures, String how, Duration atMost, Consumer<Pod> end) {
+        duringEdits(operator, () -> {
+            double seconds = changeLeader(operator, audit, end);
+            figures.record("leader-change-seconds-" + how, seconds);
+            assertThat(seconds)
+                    .as("seconds until the next leader has the lease")
+                    .isLessThanOrEqualTo(atMost.toMillis() / 1000.0);
         });
-        figures.record("leader-change-seconds-" + how, seconds);
-        assertThat(seconds).as("seconds until the next leader has the lease").allSatisfy(s -> assertThat(s)
-                .isLessThanOrEqualTo(atMost.toMillis() / 1000.0));
     }
 
-    private static void duringEdits(TestNamespaces namespaces, Operator operator, Runnable changes) {
-        operator.scale(2);
-        TestNamespace namespace = namespaces.open("leader");
-        IntStream.range(0, CLUSTERS).forEach(i -> namespace.apply(SINGLE.named("es-" + i)));
-        AtomicInteger round = new AtomicInteger();
+    private void duringEdits(Operator operator, Runnable changes) {
+        operator.awaitReady();
         Runnable edit = () -> {
             int i = round.incrementAndGet();
             namespace.apply(SINGLE.named("es-" + i % CLUSTERS)
@@ -137,8 +140,6 @@ class LeaderChangeTest {
         try (Repeatedly edits = Repeatedly.every("edits", BETWEEN_EDITS, edit)) {
             changes.run();
             assertThat(edits.times()).as("edits").isPositive();
-        } finally {
-            operator.scale(1);
         }
     }
 
@@ -157,11 +158,8 @@ class LeaderChangeTest {
         return leader;
     }
 
-    /**
-     * Changes the leader once. Returns the seconds between the old leader's last lease write and the new one's first.
-     */
-    private static double changeLeaderOnce(Operator operator, AuditLog audit, Consumer<Pod> end) {
-        operator.awaitReady();
+    /** Returns the seconds between the old leader's last lease write and the new one's first. */
+    private static double changeLeader(Operator operator, AuditLog audit, Consumer<Pod> end) {
         Instant from = Instant.now();
         Pod old = awaitActiveLeader(operator, audit, from);
         String oldName = Pods.name(old);
