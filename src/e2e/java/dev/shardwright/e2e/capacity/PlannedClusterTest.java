@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Order(EndToEnd.SHORT + 17)
 @DisplayName("Plan")
 class PlannedClusterTest {
-    /** 100 GB a day on disks of 2 TB, divided by 5,000. The result is the same: five data nodes. */
+    /** 100 GB a day on disks of 2 TB, divided by 5,000. The result is the same: a master pool and a data pool. */
     private static final String DAILY_ANALYTICS = "--daily 20MB --retention 30d --node-disk 400MB --node-memory 1GB";
 
     @Test
@@ -38,19 +38,18 @@ class PlannedClusterTest {
     }
 
     @Test
-    @DisplayName("plan: the cluster for daily analytics, scaled down, becomes green")
+    @DisplayName("plan: the cluster for daily analytics, with one small node in each pool, becomes green")
     void plannedClusterIsGreen(TestNamespaces namespaces) throws Exception {
         Process process = plan((DAILY_ANALYTICS + " -o yaml").split(" ", -1));
         String manifest = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
 
         TestNamespace namespace = namespaces.open("plan");
-        // The tests have three hosts.
-        namespace.apply(AVAILABLE.withNewest(manifest).replace("spread: Required", "spread: Preferred"));
+        // The nodes of a pool are alike. PlannedClustersTest checks their numbers.
+        namespace.apply(AVAILABLE.withNewest(manifest).replaceAll("(?m)^( +replicas): \\d+$", "$1: 1"));
         Cluster cluster = namespace.cluster("planned").awaitGreen();
 
-        assertThat(cluster.pods("data")).hasSize(5);
-        assertThat(cluster.elastic().nodes()).hasSize(8);
+        assertThat(cluster.elastic().nodes()).containsExactlyInAnyOrder("planned-master-0", "planned-data-0");
         namespace.close();
     }
 

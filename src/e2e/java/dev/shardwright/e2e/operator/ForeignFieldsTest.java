@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,19 @@ class ForeignFieldsTest {
 
     private static final String USER = "{\"metadata\": {\"labels\": {\"team\": \"search\"}}}";
 
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single").put("/volumeRetention", "Delete");
+
+    /** Longer than the ten seconds between two polls, and between two reconciles of a cluster that changes. */
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
+
+    private static Cluster cluster;
     private ServiceResource<Service> service;
+
+    @BeforeAll
+    static void runningCluster(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        cluster = namespaces.open("foreign").apply(SINGLE).awaitGreen();
+    }
 
     @AfterEach
     void withoutFinalizer() {
@@ -63,17 +76,17 @@ class ForeignFieldsTest {
     @Test
     @DisplayName("the operator keeps a user's label and another controller's fields on its Service, and does not"
             + " write to the Service")
-    void leftAlone(TestNamespaces namespaces, Operator operator, AuditLog audit) {
-        operator.awaitReady();
-        Cluster cluster = namespaces
-                .open("foreign")
-                .apply(ClusterManifest.load("single").put("/http", "service: {type: LoadBalancer}"))
+    void leftAlone(Operator operator, AuditLog audit) {
+        cluster.namespace()
+                .apply(SINGLE.put("/http", "service: {type: LoadBalancer}"))
                 .awaitGreen();
         service = cluster.namespace()
                 .client()
                 .services()
                 .inNamespace(cluster.namespace().name())
                 .withName(Names.httpService(cluster.name()));
+        Waiting.until("the type of the Service", Duration.ofMinutes(1), cluster::progress, () -> "LoadBalancer"
+                .equals(service.get().getSpec().getType()));
         PatchContext controller = new PatchContext.Builder()
                 .withPatchType(PatchType.SERVER_SIDE_APPLY)
                 .withFieldManager("load-balancer-controller")
@@ -97,7 +110,7 @@ class ForeignFieldsTest {
                 cluster::progress,
                 () -> !cluster.isGreen());
         cluster.awaitGreen();
-        Waiting.during("the Service is unchanged", Duration.ofSeconds(60), cluster::progress, () -> service.get()
+        Waiting.during("the Service is unchanged", STABLE_PERIOD, cluster::progress, () -> service.get()
                 .getMetadata()
                 .getResourceVersion()
                 .equals(written.getMetadata().getResourceVersion()));
@@ -119,32 +132,27 @@ class ForeignFieldsTest {
     @Test
     @DisplayName("a user removes the operator's label from all claims, StatefulSets and Secrets: it is restored,"
             + " and nothing else changes")
-    void labelsRemoved(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        Cluster cluster = namespaces
-                .open("labels")
-                .apply(ClusterManifest.load("single").put("/volumeRetention", "Delete"))
-                .awaitGreen();
+    void labelsRemoved() {
         Map<String, String> pods = cluster.incarnations();
-        Map<String, Object> before = labelled(cluster);
+        Map<String, Object> before = labelled();
         assertThat(before).containsKeys("data-single-node-0", "single-node", "single-ca");
 
         String removal = "{\"metadata\": {\"labels\": {\"" + Labels.MANAGED_BY + "\": null}}}";
-        for (HasMetadata object : objects(cluster)) {
+        for (HasMetadata object : objects()) {
             cluster.namespace().client().resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), removal);
         }
-        Waiting.until("the labels", Duration.ofMinutes(1), cluster::progress, () -> labelled(cluster)
+        Waiting.until("the labels", Duration.ofMinutes(1), cluster::progress, () -> labelled()
                 .keySet()
                 .equals(before.keySet()));
         cluster.awaitGreen();
         // This does not use isEqualTo, which would print the keys.
-        assertThat(labelled(cluster).equals(before)).as("same objects and keys").isTrue();
+        assertThat(labelled().equals(before)).as("same objects and keys").isTrue();
         assertThat(cluster.incarnations()).isEqualTo(pods);
     }
 
     /** The data of each Secret, and the UID of each other object, by name. */
-    private static Map<String, Object> labelled(Cluster cluster) {
-        return objects(cluster).stream()
+    private static Map<String, Object> labelled() {
+        return objects().stream()
                 .collect(Collectors.toMap(
                         object -> object.getMetadata().getName(),
                         object -> object instanceof Secret secret
@@ -152,7 +160,7 @@ class ForeignFieldsTest {
                                 : object.getMetadata().getUid()));
     }
 
-    private static List<HasMetadata> objects(Cluster cluster) {
+    private static List<HasMetadata> objects() {
         List<HasMetadata> objects = new ArrayList<>(cluster.claims());
         objects.addAll(cluster.statefulSets());
         objects.addAll(cluster.namespace()

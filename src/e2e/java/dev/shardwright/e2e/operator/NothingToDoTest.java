@@ -46,7 +46,7 @@ class NothingToDoTest {
     void tenMinutes(TestNamespaces namespaces, AuditLog audit, Operator operator, Figures figures) {
         audit.require();
         Cluster cluster =
-                namespaces.open("idle").apply(ClusterManifest.load("five")).awaitGreen();
+                namespaces.open("idle").apply(ClusterManifest.load("small")).awaitGreen();
         HttpTrace trace = HttpTrace.start(cluster);
         awaitNoWrites(cluster, audit, operator);
 

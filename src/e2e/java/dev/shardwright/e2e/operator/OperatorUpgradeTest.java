@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Upgrades the operator from the program of the last release to this one, and then to one that generates different pods. */
 @EndToEnd
 @Disturbs(Disturbance.OPERATOR)
-@Isolated("replaces the operator")
+@Isolated("builds the last release, and replaces the operator")
 @DisplayName("Operator upgraded")
 @Tag("full")
 class OperatorUpgradeTest {
@@ -82,8 +82,8 @@ class OperatorUpgradeTest {
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             operator.use(image).exclusively(nothingChanges);
             operator.use(NEW_IMAGE);
-            // Check that the new operator runs: a new cluster gets the new scripts.
-            namespace.apply(ClusterManifest.load("single"));
+            // Check that the new operator runs: a new cluster gets the new scripts. Its node does not have to start.
+            namespace.apply(ClusterManifest.load("single").onHost("node", "nowhere"));
             Waiting.until(
                     "a new cluster with the new scripts",
                     STABLE_PERIOD,

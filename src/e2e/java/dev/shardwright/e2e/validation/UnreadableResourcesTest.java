@@ -59,8 +59,9 @@ class UnreadableResourcesTest {
         assertThat(restarts(operator)).isEqualTo(restarts);
     }
 
+    /** The StatefulSet shows it, so the node does not have to start. */
     private static void isReconciled(TestNamespace namespace, String name) {
-        namespace.apply(ClusterManifest.load("single").named(name));
+        namespace.apply(ClusterManifest.load("single").named(name).onHost("node", "nowhere"));
         Waiting.until(
                 name + " has its StatefulSet",
                 Duration.ofMinutes(1),
