@@ -30,7 +30,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Mistakes stop no node")
 @Tag("full")
 class MistakesStopNoNodeTest {
-    private static final ClusterManifest SINGLE = ClusterManifest.load("single");
+    /** The node has a ConfigMap of the user, so a mistake in its configuration is held without a control pod. */
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single").putInPool("node", "podTemplate", """
+            {spec: {volumes: [{name: words, configMap: {name: words}}], containers: [{name: elasticsearch,
+              volumeMounts: [{name: words, mountPath: /usr/share/elasticsearch/config/analysis}]}]}}""");
+
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     /** The API server refuses this change of a running pool. */
@@ -44,6 +48,7 @@ class MistakesStopNoNodeTest {
     void nodeKeepsServingAndStalledNamesTheCause(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("mistakes");
+        namespace.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: words}\ndata: {stop.txt: the}");
         Cluster cluster = namespace.apply(SINGLE).awaitGreen();
         cluster.elastic().send("PUT", "/orders", "{\"settings\": {\"number_of_replicas\": 0}}");
         ServiceClient client = ServiceClient.start(cluster, "orders");
@@ -58,11 +63,7 @@ class MistakesStopNoNodeTest {
             } else {
                 Condition stalled = makeAndAwaitReport(mistake, cluster);
                 Console.print("  " + mistake + ": " + stalled.getReason() + ": " + stalled.getMessage());
-                messages.assertThat(stalled.getReason()).as(mistake.name()).isEqualTo("TrialFailed");
-                messages.assertThat(stalled.getMessage())
-                        .containsPattern(
-                                WITHOUT_A_PLACE.contains(mistake.name()) ? "no host can take" : mistake.cause())
-                        .contains(mistake.advice());
+                messages.check(() -> assertReported(mistake, stalled));
                 assertThat(cluster.is("Ready")).as("Ready with %s", mistake).isTrue();
                 takeBack(cluster);
             }
@@ -71,6 +72,17 @@ class MistakesStopNoNodeTest {
 
         client.assertNoError();
         messages.assertAll();
+    }
+
+    private static void assertReported(StartMistake mistake, Condition stalled) {
+        assertThat(stalled.getReason()).as(mistake.name()).isEqualTo("TrialFailed");
+        if (mistake.endsAContainer()) {
+            mistake.assertExplainedBy(stalled.getMessage());
+        } else {
+            assertThat(stalled.getMessage())
+                    .containsPattern(WITHOUT_A_PLACE.contains(mistake.name()) ? "no host can take" : mistake.cause())
+                    .contains(mistake.advice());
+        }
     }
 
     private static Condition makeAndAwaitReport(StartMistake mistake, Cluster cluster) {

@@ -12,9 +12,10 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
-import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,10 +27,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class NodeDoesNotStartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
-    private static final Pattern END_OF_SENTENCE = Pattern.compile("\\. (?=[A-Z])");
+
+    /** One for each source of the cause. {@link MistakesStopNoNodeTest} checks the messages of all that end a container. */
+    private static final Set<String> CRASH_LOOPS = Set.of(
+            "a misspelled setting",
+            "an option that Java does not know",
+            "too little memory",
+            "a failing init container");
+
+    static Stream<StartMistake> mistakes() {
+        return StartMistake.selected().stream()
+                .filter(mistake -> !mistake.endsAContainer() || CRASH_LOOPS.contains(mistake.name()));
+    }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.shardwright.e2e.startup.StartMistake#selected")
+    @MethodSource("mistakes")
     void firstSentenceNamesTheCause(StartMistake mistake, TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("start");
@@ -38,11 +50,8 @@ class NodeDoesNotStartTest {
         String message = awaitReport(cluster, Pattern.compile(mistake.cause()));
 
         Console.print("  " + mistake + ": " + message);
-        List<String> sentences = List.of(END_OF_SENTENCE.split(message, 2));
-        assertThat(sentences).as(message).hasSize(2);
-        assertThat(sentences.getFirst()).startsWith("single-node-0: ").containsPattern(mistake.cause());
-        assertThat(sentences.getLast()).contains(mistake.advice());
-        assertThat(message).doesNotContain(".java:", "fatal exception", "CrashLoopBackOff");
+        assertThat(message).startsWith("single-node-0: ");
+        mistake.assertExplainedBy(message);
     }
 
     /** A wait for a host, a volume or an image is reported at once, but is True only after ten minutes. */

@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.startup;
 
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A mistake that keeps a node from starting. It can be made in a new cluster or in one that runs.
@@ -24,6 +26,7 @@ public record StartMistake(
         String cause,
         String advice) {
 
+    private static final Pattern END_OF_SENTENCE = Pattern.compile("\\. (?=[A-Z])");
     private static final String MISSPELLED = "{search.max_bucket: 20000}";
     private static final String PLAIN_LOG = """
             appender.console.type = Console
@@ -42,7 +45,7 @@ public record StartMistake(
             rootLogger.appenderRef.console.ref = console
             """;
 
-    public static final List<StartMistake> ALL = List.of(
+    private static final List<StartMistake> END_A_CONTAINER = List.of(
             config("a misspelled setting", MISSPELLED, "unknown setting \\[search.max_bucket]", "config"),
             config(
                     "a value without a unit",
@@ -71,13 +74,40 @@ public record StartMistake(
                     (manifest, pool) -> manifest.put("/secureSettings", "[{secretName: keys}]"),
                     "search.max_buckets",
                     "secureSettings"),
+            spec("a misspelled plugin", "/plugins", "[analysis-ico]", "plugin analysis-ico", "spec.plugins"),
+            container(
+                    "an option that Java does not know",
+                    "env: [{name: ES_JAVA_OPTS, value: '-XX:+UseConcMarkSweepGC'}]",
+                    "Unrecognized VM option 'UseConcMarkSweepGC'",
+                    "ES_JAVA_OPTS"),
+            pool("too little heap", "heap", "24Mi", "ran out of Java heap \\(24Mi\\)", "nodePools[].heap"),
+            pool(
+                    "too little memory",
+                    "resources",
+                    "{limits: {memory: 200Mi}}",
+                    "more memory than its limit of 200Mi",
+                    "limit"),
+            pod(
+                    "a failing init container",
+                    "{initContainers: [{name: words, command: [bash, -c, 'cp /words/stop.txt /tmp']}]}",
+                    "words.*cannot stat '/words/stop.txt'",
+                    "kubectl logs"),
+            ownLog("a misspelled setting with an own plain log", PLAIN_LOG, MISSPELLED, "search.max_bucket]", "config"),
+            ownLog("a misspelled setting with an own JSON log", JSON_LOG, MISSPELLED, "search.max_bucket]", "config"),
+            ownLog(
+                    "a mistake in log4j2.properties",
+                    PLAIN_LOG.replace("appender.console.type = Console\n", ""),
+                    "{}",
+                    "log4j2.properties.*No type attribute provided for Appender console",
+                    "podTemplate"));
+
+    private static final List<StartMistake> FAIL_IN_KUBERNETES = List.of(
             spec(
                     "a tag that does not exist",
                     "/version",
                     AVAILABLE.withoutImage(),
                     "image \\S+:" + AVAILABLE.withoutImage() + " cannot be pulled",
                     "spec.version"),
-            spec("a misspelled plugin", "/plugins", "[analysis-ico]", "plugin analysis-ico", "spec.plugins"),
             namespace(
                     "a quota",
                     objects(
@@ -110,23 +140,6 @@ public record StartMistake(
                     mounted("synonyms", "synonyms.txt"),
                     "configmap \"synonyms\" not found",
                     "podTemplate"),
-            container(
-                    "an option that Java does not know",
-                    "env: [{name: ES_JAVA_OPTS, value: '-XX:+UseConcMarkSweepGC'}]",
-                    "Unrecognized VM option 'UseConcMarkSweepGC'",
-                    "ES_JAVA_OPTS"),
-            pool("too little heap", "heap", "24Mi", "ran out of Java heap \\(24Mi\\)", "nodePools[].heap"),
-            pool(
-                    "too little memory",
-                    "resources",
-                    "{limits: {memory: 200Mi}}",
-                    "more memory than its limit of 200Mi",
-                    "limit"),
-            pod(
-                    "a failing init container",
-                    "{initContainers: [{name: words, command: [bash, -c, 'cp /words/stop.txt /tmp']}]}",
-                    "words.*cannot stat '/words/stop.txt'",
-                    "kubectl logs"),
             pod(
                     "a host that does not exist",
                     "{nodeSelector: {disk: no-such-disk}}",
@@ -143,22 +156,28 @@ public record StartMistake(
                     "storage",
                     "{size: 2Gi, storageClassName: no-such-class}",
                     "\"no-such-class\" not found",
-                    "StorageClass"),
-            ownLog("a misspelled setting with an own plain log", PLAIN_LOG, MISSPELLED, "search.max_bucket]", "config"),
-            ownLog("a misspelled setting with an own JSON log", JSON_LOG, MISSPELLED, "search.max_bucket]", "config"),
-            ownLog(
-                    "a mistake in log4j2.properties",
-                    PLAIN_LOG.replace("appender.console.type = Console\n", ""),
-                    "{}",
-                    "log4j2.properties.*No type attribute provided for Appender console",
-                    "podTemplate"));
+                    "StorageClass"));
 
     /** All of them. To test only some, set the system property mistake to a regular expression. */
     static List<StartMistake> selected() {
         Pattern only = Pattern.compile(System.getProperty("mistake", ""));
-        return ALL.stream()
+        return Stream.concat(END_A_CONTAINER.stream(), FAIL_IN_KUBERNETES.stream())
                 .filter(mistake -> only.matcher(mistake.name()).find())
                 .toList();
+    }
+
+    /** Whether a node and a trial pod report it from the end of a container, and so in the same words. */
+    boolean endsAContainer() {
+        return END_A_CONTAINER.contains(this);
+    }
+
+    /** Asserts that the first sentence has the cause, and the rest says what to do. */
+    void assertExplainedBy(String message) {
+        List<String> sentences = List.of(END_OF_SENTENCE.split(message, 2));
+        assertThat(sentences).as(message).hasSize(2);
+        assertThat(sentences.getFirst()).containsPattern(cause);
+        assertThat(sentences.getLast()).contains(advice);
+        assertThat(message).doesNotContain(".java:", "fatal exception", "CrashLoopBackOff");
     }
 
     /** Prepares the namespace, and returns the manifest with the mistake in this pool. */
