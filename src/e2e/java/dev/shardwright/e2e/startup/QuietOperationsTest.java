@@ -42,15 +42,12 @@ class QuietOperationsTest {
     }
 
     @ParameterizedTest(name = "one node of version {0} logs no warning while it runs, and a second one finds it")
-    @ValueSource(ints = {7, 8, 9})
+    @ValueSource(ints = {7, 9})
     void singleNode(int major, TestNamespaces namespaces) {
         ClusterManifest manifest = SINGLE.withVersion(AVAILABLE.major(major));
         Cluster cluster = namespaces.open("quiet").apply(manifest).awaitSettled(A_FEW_NODES);
 
-        List<String> atStart = loggedWarnings(cluster);
-        Waiting.during(
-                "no new warning", IDLE, () -> String.join("\n", loggedWarnings(cluster)), () -> loggedWarnings(cluster)
-                        .equals(atStart));
+        assertNoRecurringWarning(cluster);
 
         applyAndWait(cluster, replicas(manifest, "node", 2), A_FEW_NODES);
         assertThat(cluster.elastic().nodes()).containsExactlyInAnyOrder("single-node-0", "single-node-1");
@@ -58,12 +55,13 @@ class QuietOperationsTest {
     }
 
     @Test
-    @DisplayName("upgrade and restart of the only node, hibernation, scaling, rolling restart")
+    @DisplayName("one node of the previous major version: idle, upgrade, restart, hibernation, scaling, rolling restart")
     void plannedChanges(TestNamespaces namespaces) {
         Cluster cluster = namespaces
                 .open("planned")
                 .apply(SINGLE.withVersion(AVAILABLE.previousMajor()))
                 .awaitSettled(A_FEW_NODES);
+        assertNoRecurringWarning(cluster);
         cluster.elastic().send("PUT", "/books", "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
 
         applyAndWait(cluster, SINGLE.put("/update/snapshotBeforeUpgrade", "false"), A_FEW_NODES);
@@ -81,6 +79,13 @@ class QuietOperationsTest {
         applyAndWait(cluster, replicas(restarted(two), "node", 1), A_FEW_NODES);
 
         assertNoWarningEvent(cluster);
+    }
+
+    private static void assertNoRecurringWarning(Cluster cluster) {
+        List<String> atStart = loggedWarnings(cluster);
+        Waiting.during(
+                "no new warning", IDLE, () -> String.join("\n", loggedWarnings(cluster)), () -> loggedWarnings(cluster)
+                        .equals(atStart));
     }
 
     private static List<String> loggedWarnings(Cluster cluster) {
