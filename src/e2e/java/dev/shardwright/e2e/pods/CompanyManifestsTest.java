@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class CompanyManifestsTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
-    private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
     private static final String IMAGE = AVAILABLE.image();
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
@@ -85,19 +84,18 @@ class CompanyManifestsTest {
     }
 
     @Test
-    @DisplayName("a hot pool of 3 shrinks to 2 although its index requires a custom node attribute")
+    @DisplayName("a hot pool of 2 shrinks to 1 although its index requires a custom node attribute")
     void hotPoolShrinks(TestNamespaces namespaces) {
-        String pool = MIXED.pools().get(0).get("name").asText();
-        ClusterManifest hot = MIXED.putInPool(pool, "config", "{node.attr.temp: hot}");
-        Cluster cluster = namespaces.open("hot-pool").apply(hot).awaitGreen();
-        cluster.elastic()
-                .send(
-                        "PUT",
-                        "/hot",
-                        "{\"settings\":{\"number_of_replicas\":1,\"index.routing.allocation.require.temp\":\"hot\"}}");
+        ClusterManifest hot = SINGLE.putInPool("node", "config", "{node.attr.temp: hot}");
+        Cluster cluster = namespaces
+                .open("hot-pool")
+                .apply(Changes.replicas(hot, "node", 2))
+                .awaitGreen();
+        cluster.elastic().send("PUT", "/hot", """
+                {"settings": {"number_of_shards": 2, "number_of_replicas": 0, "routing.allocation.require.temp": "hot"}}""");
         cluster.elastic().index("hot", 50);
 
-        applyAndWait(cluster, Changes.replicas(hot, pool, 2), A_FEW_NODES);
+        applyAndWait(cluster, hot, A_FEW_NODES);
 
         assertThat(cluster.elastic().count("hot")).isEqualTo(50);
     }

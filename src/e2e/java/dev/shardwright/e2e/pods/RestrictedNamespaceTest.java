@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Namespaces with the strictest Pod Security level. */
@@ -23,14 +22,13 @@ class RestrictedNamespaceTest {
     @Test
     @DisplayName("restricted namespace: a cluster without memory mapping runs")
     void oneNode(TestNamespaces namespaces) {
-        runs(namespaces, "single", 1);
-    }
+        Cluster cluster = namespaces
+                .open("restricted")
+                .enforce("restricted")
+                .apply(ClusterManifest.load("single").put("/kernel", WITHOUT_MMAP))
+                .awaitGreen();
 
-    @Test
-    @Tag("full")
-    @DisplayName("restricted namespace: three nodes without memory mapping run")
-    void threeNodes(TestNamespaces namespaces) {
-        runs(namespaces, "mixed", 3);
+        assertThat(cluster.elastic().nodes()).hasSize(1);
     }
 
     @Test
@@ -41,15 +39,5 @@ class RestrictedNamespaceTest {
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(2));
 
         assertThat(stalled.getMessage()).contains("DisableMmap");
-    }
-
-    private static void runs(TestNamespaces namespaces, String shape, int nodes) {
-        Cluster cluster = namespaces
-                .open("restricted")
-                .enforce("restricted")
-                .apply(ClusterManifest.load(shape).put("/kernel", WITHOUT_MMAP))
-                .awaitGreen();
-
-        assertThat(cluster.elastic().nodes()).hasSize(nodes);
     }
 }

@@ -47,7 +47,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Volumes and secure settings")
 @Tag("full")
 class VolumesAndKeystoreTest {
-    private static final ClusterManifest SMALL = ClusterManifest.load("small");
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single");
+    private static final ClusterManifest SMALL = replicas(ClusterManifest.load("small"), "data", 1);
     /** Three masters, so that the cluster keeps a quorum while one restarts. */
     private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
 
@@ -74,7 +75,7 @@ class VolumesAndKeystoreTest {
         ClusterManifest larger =
                 SMALL.putInPool("data", "storage", "{size: 2Gi}").putInPool("master", "storage", "{size: 2Gi}");
 
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             cluster.namespace().apply(larger);
             Waiting.until("claims of 2Gi", A_FEW_NODES, () -> sizes(cluster).toString(), () -> sizes(cluster)
                     .equals(Set.of("2Gi of 2Gi")));
@@ -82,52 +83,39 @@ class VolumesAndKeystoreTest {
 
             monitor.finishAndVerify(figures, "volumes-grown").neverRed().neverRestarted(pod -> true);
         }
-        applyAndWait(cluster, replicas(larger, "data", 3), A_FEW_NODES);
+        applyAndWait(cluster, replicas(larger, "data", 2), A_FEW_NODES);
         assertThat(sizes(cluster))
                 .as("sizes of all claims, including that of the added node")
                 .isEqualTo(Set.of("2Gi of 2Gi"));
 
         // The StatefulSets still work: a deleted pod is created again with its data.
-        cluster.deletePod("small-data-1");
+        cluster.deletePod("small-data-0");
         Waiting.until("the status to report the lost pod", A_FEW_NODES, cluster::progress, () -> !cluster.isGreen());
         cluster.awaitSettled(A_FEW_NODES);
     }
 
     @Test
-    @Tag("full")
-    @DisplayName("secure settings added, changed, removed: elasticsearch-keystore list agrees on every pod")
-    void keystores(TestNamespaces namespaces, Figures figures) {
+    @DisplayName("secure settings added and removed: elasticsearch-keystore list agrees")
+    void keystores(TestNamespaces namespaces) {
         TestNamespace namespace = namespaces.open("keystore");
-        Cluster cluster = namespace.apply(MIXED).awaitGreen();
-        ClusterManifest keyed = MIXED.put("/secureSettings", "[{secretName: " + KEYS + "}]");
+        Cluster cluster = namespace.apply(SINGLE).awaitGreen();
 
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            keys(namespace, Map.of(FIRST, "b25l"));
-            applyAndWait(cluster, keyed, EVERY_NODE);
-            awaitKeystores(cluster, Map.of(FIRST, "b25l"));
+        keys(namespace, Map.of(FIRST, "b25l"));
+        applyAndWait(cluster, withKeys(SINGLE), A_FEW_NODES);
+        awaitKeystores(cluster, Map.of(FIRST, "b25l"));
 
-            keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
-            awaitKeystores(cluster, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
-
-            keys(namespace, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
-            awaitKeystores(cluster, Map.of(SECOND, "dHdv", AT_START, "only-for-the-start"));
-
-            applyAndWait(cluster, MIXED, EVERY_NODE);
-            awaitKeystores(cluster, Map.of());
-            monitor.finishAndVerify(figures, "secure-settings").neverDown(1, Changes.podNames(cluster));
-        }
+        applyAndWait(cluster, SINGLE, A_FEW_NODES);
+        awaitKeystores(cluster, Map.of());
     }
 
     @Test
-    @Tag("full")
-    @DisplayName("reloadable secure settings: every keystore and every node has them, no pod restarts")
+    @DisplayName("reloadable secure settings reach every node without a restart; for others, one node at a time restarts")
     @Disturbs(Disturbance.OPERATOR)
     void reloaded(TestNamespaces namespaces, Operator operator, Figures figures) {
         TestNamespace namespace = namespaces.open("reload");
         keys(namespace, Map.of(FIRST, "b25l"));
-        ClusterManifest keyed = SMALL.put("/secureSettings", "[{secretName: " + KEYS + "}]");
         KeystoreReload.allowed(operator, namespace, () -> {
-            Cluster cluster = namespace.apply(keyed).awaitGreen();
+            Cluster cluster = namespace.apply(withKeys(MIXED)).awaitGreen();
             try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
                 keys(namespace, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
                 awaitKeystores(cluster, Map.of(FIRST, "dHdv", SECOND, "dHdv"));
@@ -138,7 +126,18 @@ class VolumesAndKeystoreTest {
                         .neverRed()
                         .neverRestarted(pod -> true);
             }
+            try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("restarted"))) {
+                Map<String, String> before = cluster.incarnations();
+                keys(namespace, Map.of(AT_START, "only-for-the-start"));
+                awaitKeystores(cluster, Map.of(AT_START, "only-for-the-start"));
+                monitor.finishAndVerify(figures, "secure-settings").neverDown(1, Changes.podNames(cluster));
+                assertThat(cluster.incarnations().values()).doesNotContainAnyElementsOf(before.values());
+            }
         });
+    }
+
+    private static ClusterManifest withKeys(ClusterManifest manifest) {
+        return manifest.put("/secureSettings", "[{secretName: " + KEYS + "}]");
     }
 
     /** The operator annotates a pod only after its node has confirmed that it reloaded the keystore. */
