@@ -42,27 +42,15 @@ class RevertedSpecTest {
     @BeforeAll
     static void runningCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        cluster = namespaces.open("reverted").apply(Operation.START).awaitGreen();
+        cluster = namespaces.open("reverted").apply(Operation.START).awaitSettled(Cluster.FORMATION);
         Leftovers.addForeignExclusions(cluster);
         before = Leftovers.of(cluster);
     }
 
     @ParameterizedTest(name = "{0}, reverted in the middle")
-    @MethodSource("dev.shardwright.e2e.restart.Operation#everyday")
+    @MethodSource("dev.shardwright.e2e.restart.Operation#all")
     @DisplayName("reverted in the middle: ends at the reverted spec, nothing left over:")
-    void everyday(Operation operation, Figures figures) {
-        revert(operation, figures);
-    }
-
-    @ParameterizedTest(name = "{0}, reverted in the middle")
-    @MethodSource("dev.shardwright.e2e.restart.Operation#others")
-    @Tag("full")
-    @DisplayName("reverted in the middle, the other operations: ends at the reverted spec, nothing left over:")
-    void others(Operation operation, Figures figures) {
-        revert(operation, figures);
-    }
-
-    private static void revert(Operation operation, Figures figures) {
+    void revert(Operation operation, Figures figures) {
         Set<String> nodes = podNames(cluster);
         Map<String, String> incarnations = cluster.incarnations();
         String index = "run-" + ++runs;
