@@ -49,10 +49,8 @@ class NodeShutdownTest {
         records.registerRestart(REASON);
         Waiting.until("an unready pod", SOON, cluster::progress, () -> !Readiness.isPodReady(pod(cluster)));
 
-        replace(cluster);
-        Waiting.until(
-                "the new node", SOON, cluster::progress, () -> records.reasons().contains(REASON));
-        replace(cluster);
+        replace(cluster, records);
+        replace(cluster, records);
 
         Condition stalled = cluster.await("Stalled", "True", Changes.EVERY_NODE);
         assertThat(stalled.getMessage()).contains(NODE, "/shutdown");
@@ -77,11 +75,13 @@ class NodeShutdownTest {
         cluster.awaitGreen();
     }
 
-    private static void replace(Cluster cluster) {
+    private static void replace(Cluster cluster, ShutdownRecords records) {
         String uid = Pods.uid(pod(cluster));
         cluster.deletePod(NODE);
         Waiting.until("the node to stop", STOP, cluster::progress, () -> !Pods.uid(pod(cluster))
                 .equals(uid));
+        Waiting.until(
+                "the new node", SOON, cluster::progress, () -> records.reasons().contains(REASON));
     }
 
     private static Pod pod(Cluster cluster) {
