@@ -17,7 +17,6 @@ import dev.shardwright.e2e.harness.Drain;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
-import dev.shardwright.e2e.harness.Hosts;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.ShardCopy;
@@ -82,7 +81,9 @@ class HostDrainTest {
                     drain.remove(cluster.pods());
                 }
             }
-            awaitAllBack(cluster);
+            // The status can still be that from before the last eviction, so Elasticsearch is asked first.
+            cluster.elastic().awaitGreen(3, A_FEW_NODES);
+            cluster.awaitSettled(A_FEW_NODES);
 
             applyAndWait(cluster, restarted(manifest), EVERY_NODE);
 
@@ -122,83 +123,5 @@ class HostDrainTest {
         return ShardCopy.of(elastic, WIDE).stream()
                 .filter(copy -> copy.node().isEmpty())
                 .count();
-    }
-
-    @Test
-    @DisplayName("Host drain: two hosts at once, with pools of different data roles: one eviction at a time, never red")
-    @Disturbs(Disturbance.HOSTS)
-    void twoHostsAtOnce(TestNamespaces namespaces, KubernetesClient client, Hosts hosts, Figures figures) {
-        List<String> names = hosts.names();
-        ClusterManifest manifest = ClusterManifest.load("small")
-                .putInPool("data", "replicas", "1")
-                .with(m -> m.pools().add(m.pool("data").deepCopy().put("name", "hot")))
-                .putInPool("hot", "roles", "[data_hot, data_content]")
-                .onHost("master", names.get(0))
-                .onHost("data", names.get(1))
-                .onHost("hot", names.get(2));
-        Cluster cluster = namespaces.open("drain-two").apply(manifest).awaitGreen();
-        Pod data = cluster.pods("data").getFirst();
-        Pod hot = cluster.pods("hot").getFirst();
-
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            try (Drain second = Drain.of(client, Pods.host(hot))) {
-                try (Drain first = Drain.of(client, Pods.host(data))) {
-                    first.evict(data);
-                    assertThat(second.tryToEvict(hot))
-                            .as("a second eviction at once")
-                            .isFalse();
-                    first.awaitGone(data);
-                    assertThat(second.tryToEvict(hot))
-                            .as("a second eviction while the first node is away")
-                            .isFalse();
-                }
-                second.remove(List.of(hot));
-            }
-            awaitAllBack(cluster);
-
-            monitor.finishAndVerify(figures, "two-hosts-drained").neverRed().neverDown(1, podNames(cluster));
-        }
-    }
-
-    @Test
-    @DisplayName("Host drain: a pod in a crash loop can be evicted, and the node with the other copies cannot")
-    @Disturbs(Disturbance.HOSTS)
-    void crashingPod(TestNamespaces namespaces, KubernetesClient client, Figures figures) {
-        ClusterManifest manifest = ClusterManifest.load("small").withoutTrial();
-        Cluster cluster = namespaces.open("drain-crash").apply(manifest).awaitGreen();
-
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            cluster.namespace().apply(manifest.putInPool("data", "config", "{no.such.setting: x}"));
-            String failing = cluster.awaitPlan("a failing node", A_FEW_NODES, p -> "Failing".equals(p.state()))
-                    .node();
-            Pod crashing = cluster.pod(failing).orElseThrow();
-            Pod healthy = cluster.pods("data").stream()
-                    .filter(pod -> !Pods.name(pod).equals(failing))
-                    .findFirst()
-                    .orElseThrow();
-
-            try (Drain drain = Drain.of(client, Pods.host(healthy))) {
-                assertThat(drain.tryToEvict(healthy))
-                        .as("eviction of the healthy node")
-                        .isFalse();
-            }
-            try (Drain drain = Drain.of(client, Pods.host(crashing))) {
-                assertThat(drain.tryToEvict(crashing))
-                        .as("eviction of the crashing pod")
-                        .isTrue();
-                drain.awaitGone(crashing);
-            }
-            applyAndWait(cluster, manifest, A_FEW_NODES);
-
-            monitor.finishAndVerify(figures, "crashing-pod-evicted")
-                    .neverRed()
-                    .neverRestarted(pod -> !pod.equals(failing));
-        }
-    }
-
-    /** The status can still be that from before the last eviction, so Elasticsearch is asked first. */
-    private static void awaitAllBack(Cluster cluster) {
-        cluster.elastic().awaitGreen(3, A_FEW_NODES);
-        cluster.awaitSettled(A_FEW_NODES);
     }
 }

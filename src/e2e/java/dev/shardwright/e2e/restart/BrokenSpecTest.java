@@ -17,7 +17,7 @@ import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,18 +33,19 @@ class BrokenSpecTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(20);
 
-    @BeforeEach
-    void ready(Operator operator) {
+    private static Cluster cluster;
+
+    @BeforeAll
+    static void runningCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
+        cluster = namespaces.open("broken").apply(SMALL).awaitGreen();
     }
 
     @Test
     @DisplayName("invalid setting on the data pool -> crash loop -> reverted: recovers automatically, masters never"
             + " restart")
-    void crashLoop(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces.open("broken").apply(SMALL).awaitGreen();
-
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+    void crashLoop(Figures figures) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("crash-loop"))) {
             cluster.namespace()
                     .apply(SMALL.putInPool("data", "config", "{indices.recovery.max_bytes_per_sec: plenty}"));
             Waiting.until(
@@ -73,23 +74,20 @@ class BrokenSpecTest {
     @Test
     @DisplayName("all pods Pending (impossible selector) -> fixed -> green")
     void neverScheduled(TestNamespaces namespaces) {
-        Cluster cluster = namespaces.open("pending").apply(SINGLE.putInPool("node", "podTemplate", NOWHERE));
-        pending(cluster, "single-node-0");
+        Cluster single = namespaces.open("pending").apply(SINGLE.putInPool("node", "podTemplate", NOWHERE));
+        pending(single, "single-node-0");
 
-        cluster.namespace().apply(SINGLE);
-        cluster.awaitGreen();
+        single.namespace().apply(SINGLE).awaitGreen();
 
-        assertThat(cluster.elastic().nodes()).containsExactly("single-node-0");
+        assertThat(single.elastic().nodes()).containsExactly("single-node-0");
+        single.namespace().delete();
     }
 
     @Test
-    @Tag("full")
     @DisplayName("a running pool gets an impossible selector: one pod is Pending, the others keep running; fixed ->"
             + " green")
-    void noLongerScheduled(TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces.open("selector").apply(SMALL).awaitGreen();
-
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
+    void noLongerScheduled(Figures figures) {
+        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("selector"))) {
             cluster.namespace().apply(SMALL.putInPool("data", "podTemplate", NOWHERE));
             Waiting.until("a data node Pending", TIMEOUT, cluster::progress, () -> phase(cluster, "Pending") == 1);
             Waiting.during("the others run", STABLE_PERIOD, cluster::progress, () -> phase(cluster, "Running") == 2);

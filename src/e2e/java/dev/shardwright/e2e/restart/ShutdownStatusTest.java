@@ -1,7 +1,6 @@
 package dev.shardwright.e2e.restart;
 
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.harness.Changes.restarted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -14,7 +13,7 @@ import dev.shardwright.e2e.harness.TestPlugin;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,40 +25,40 @@ import org.junit.jupiter.api.Test;
 class ShutdownStatusTest {
     private static final String BUSY = "cluster.metadata.test_plugins_busy";
     private static final Duration A_WHILE = Duration.ofSeconds(15);
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single");
 
-    private final ClusterManifest manifest = ClusterManifest.load("single");
+    private static Cluster cluster;
 
-    @BeforeEach
-    void ready(Operator operator) {
+    @BeforeAll
+    static void runningCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
+        cluster = namespaces.open("shutdown-status").apply(SINGLE).awaitGreen();
     }
 
     @Test
     @DisplayName("Shutdown status: a pod stays while a plugin moves its work")
-    void pluginsAreBusy(TestNamespaces namespaces) {
+    void pluginsAreBusy() {
         TestPlugin.requireFor("a plugin that delays a shutdown");
-        Cluster cluster = namespaces.open("busy-plugins").apply(manifest).awaitGreen();
         Map<String, String> before = cluster.incarnations();
-        set(cluster, BUSY, "true");
+        set(BUSY, "true");
 
-        cluster.namespace().apply(restarted(manifest));
+        cluster.namespace().apply(SINGLE.put("/update/restartTrigger", "busy-plugins"));
 
         cluster.awaitPlan("the wait for plugins", A_FEW_NODES, node -> "ShutdownInProgress".equals(node.blockedBy()));
         Waiting.during("the pod stays", A_WHILE, cluster::progress, () -> cluster.incarnations()
                 .equals(before));
         assertThat(cluster.is("Stalled")).isFalse();
-        set(cluster, BUSY, "null");
-        assertRestarted(cluster, before);
+        set(BUSY, "null");
+        assertRestarted(before);
     }
 
     @Test
     @DisplayName("Shutdown status: a read-only cluster stays ready, and restarts when the block is removed")
-    void readOnlyCluster(TestNamespaces namespaces) {
-        Cluster cluster = namespaces.open("read-only").apply(manifest).awaitGreen();
+    void readOnlyCluster() {
         Map<String, String> before = cluster.incarnations();
-        set(cluster, "cluster.blocks.read_only", "true");
+        set("cluster.blocks.read_only", "true");
 
-        cluster.namespace().apply(restarted(manifest));
+        cluster.namespace().apply(SINGLE.put("/update/restartTrigger", "read-only"));
 
         assertThat(cluster.awaitPlan("the blocked restart", A_FEW_NODES, node -> "RestartNotRegistered"
                                 .equals(node.blockedBy()))
@@ -68,16 +67,16 @@ class ShutdownStatusTest {
         assertThat(cluster.await("Stalled", "True", A_FEW_NODES).getReason()).isEqualTo("WritesBlocked");
         assertThat(cluster.is("Ready")).isTrue();
         assertThat(cluster.incarnations()).isEqualTo(before);
-        set(cluster, "cluster.blocks.read_only", "null");
-        assertRestarted(cluster, before);
+        set("cluster.blocks.read_only", "null");
+        assertRestarted(before);
     }
 
     /** The pod is not ready while its restart is registered, so the request names it. */
-    private static void set(Cluster cluster, String setting, String value) {
+    private static void set(String setting, String value) {
         ShutdownRecords.of(cluster).putSetting(setting, value);
     }
 
-    private static void assertRestarted(Cluster cluster, Map<String, String> before) {
+    private static void assertRestarted(Map<String, String> before) {
         assertThat(cluster.awaitSettled(A_FEW_NODES).incarnations()).isNotEqualTo(before);
         assertThat(ShutdownRecords.of(cluster).reasons()).isEmpty();
     }
