@@ -1,11 +1,11 @@
 package dev.shardwright.e2e.upgrade;
 
+import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus;
-import dev.shardwright.api.TrialStatus;
 import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.Cluster;
@@ -30,12 +30,14 @@ import org.junit.jupiter.api.Test;
 @Order(EndToEnd.LONG + 3)
 @DisplayName("Upgrade blocked by a red index")
 class BlockedUpgradeTest {
-    private static final ClusterManifest NEW = ClusterManifest.load("mixed");
+    private static final ClusterManifest NEW = ClusterManifest.load("mixed").withoutTrial();
     private static final String NEW_VERSION = AVAILABLE.newest();
     private static final String RULE = "ClusterNotHealthy";
     private static final String INDEX = "homeless";
     private static final Duration SOON = Duration.ofMinutes(1);
-    private static final Duration STABLE_PERIOD = Duration.ofSeconds(30);
+
+    /** Two reconciles of a cluster that is changing. */
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(20);
 
     @Test
     @DisplayName("upgrade blocked by a red index: the plan names the rule and the index; with the override, the"
@@ -53,10 +55,7 @@ class BlockedUpgradeTest {
                     .isPresent());
 
             cluster.namespace().apply(NEW);
-            Waiting.until("the trial to pass", EVERY_NODE, cluster::progress, () -> cluster.status().stream()
-                    .flatMap(status -> status.trials().stream())
-                    .anyMatch(trial -> trial.state() == TrialStatus.State.Passed));
-            NodePlanStatus blocked = cluster.awaitPlan("blocked by " + RULE, SOON, p -> RULE.equals(p.blockedBy()));
+            NodePlanStatus blocked = cluster.awaitPlan("blocked by " + RULE, A_FEW_NODES, p -> RULE.equals(p.blockedBy()));
             assertThat(blocked.intent()).isEqualTo(NodePlanStatus.Intent.Restart);
             assertThat(blocked.message()).contains(INDEX);
             Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()

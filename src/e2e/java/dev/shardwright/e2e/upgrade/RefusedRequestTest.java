@@ -32,8 +32,10 @@ class RefusedRequestTest {
             "an archived setting is named before an upgrade; a refused drain is Stalled, and its command ends that")
     void archivedSetting(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        ClusterManifest one =
-                ClusterManifest.load("single").withVersion(AVAILABLE.major(7)).withoutOwnIndices();
+        ClusterManifest one = ClusterManifest.load("single")
+                .withVersion(AVAILABLE.major(7))
+                .withoutOwnIndices()
+                .withoutTrial();
         Cluster cluster = namespaces.open("refused").apply(one).awaitGreen();
         cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
 

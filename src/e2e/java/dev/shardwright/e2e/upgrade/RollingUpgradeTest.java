@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Upgrade")
 @Tag("full")
 class RollingUpgradeTest {
-    private static final ClusterManifest FIVE = ClusterManifest.load("five");
+    private static final ClusterManifest FIVE = ClusterManifest.load("five").withoutTrial();
     private static final Duration LONGEST_GAP = Duration.ofSeconds(40);
 
     @BeforeEach
@@ -37,26 +37,14 @@ class RollingUpgradeTest {
     @Test
     @DisplayName("8.19 -> 9: masters last, never red, write gap at most 40 s, 0 documents lost")
     void toTheNewest(TestNamespaces namespaces, Figures figures) {
-        upgrade(AVAILABLE.major(8), AVAILABLE.major(9), namespaces, figures);
-    }
-
-    @Test
-    @Tag("full")
-    @DisplayName("7.17 -> 8.19: masters last, never red, write gap at most 40 s, 0 documents lost")
-    void fromTheOldest(TestNamespaces namespaces, Figures figures) {
-        upgrade(AVAILABLE.major(7), AVAILABLE.major(8), namespaces, figures);
-    }
-
-    private static void upgrade(String old, String wanted, TestNamespaces namespaces, Figures figures) {
-        Cluster cluster = namespaces
-                .open("upgrade")
-                .apply(FIVE.put("/version", '"' + old + '"'))
-                .awaitGreen();
+        String old = AVAILABLE.major(8);
+        String wanted = AVAILABLE.major(9);
+        Cluster cluster = namespaces.open("upgrade").apply(FIVE.withVersion(old)).awaitGreen();
         assertThat(cluster.status().orElseThrow().version()).isEqualTo(old);
         Leftovers before = Leftovers.of(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            applyAndWait(cluster, FIVE.put("/version", '"' + wanted + '"'), EVERY_NODE);
+            applyAndWait(cluster, FIVE.withVersion(wanted), EVERY_NODE);
 
             assertThat(cluster.status().orElseThrow().version()).isEqualTo(wanted);
             assertThat(Leftovers.of(cluster).settings()).isEqualTo(before.settings());

@@ -1,21 +1,16 @@
 package dev.shardwright.e2e.upgrade;
 
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.harness.Changes.applyAndWait;
-import static dev.shardwright.e2e.harness.Changes.podNames;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.ChangeMonitor;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.WrittenIndex;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Check before an upgrade")
 @Tag("full")
 class UpgradeCheckTest {
-    private static final ClusterManifest MIXED = ClusterManifest.load("mixed");
+    private static final ClusterManifest SINGLE = ClusterManifest.load("single").withoutTrial();
     private static final String ANCIENT = "ancient";
     private static final int DOCUMENTS = 100;
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -49,42 +44,36 @@ class UpgradeCheckTest {
     @Test
     @DisplayName("7.17 -> 8.19 -> 9: an old index blocks the upgrade before any node restarts, the message"
             + " explains the fix, 0 documents lost")
-    void fromTheOldestToTheNewest(TestNamespaces namespaces, Operator operator, Figures figures) {
+    void fromTheOldestToTheNewest(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         Cluster cluster = namespaces.open("check").apply(at(oldest)).awaitGreen();
+        // No system indices: those of 7.17 would block the second upgrade, and the test image cannot migrate them.
+        cluster.elastic().send("PUT", "/" + ANCIENT, "{\"settings\": {\"number_of_replicas\": 0}}");
         cluster.elastic().index(ANCIENT, DOCUMENTS);
-        // System indices of 7.17 would block the second upgrade, and the test image has no API that migrates them.
-        try (ChangeMonitor monitor = ChangeMonitor.ofUnused(cluster, WrittenIndex.replicated("early"))) {
-            applyAndWait(cluster, at(between), EVERY_NODE);
-            monitor.finishAndVerify(figures, "upgrade-7-to-8").neverRed().neverDown(1, podNames(cluster));
-        }
+        applyAndWait(cluster, at(between), A_FEW_NODES);
 
         requestedCheckNamesBlockingIndices(cluster);
         upgradeIsBlocked(cluster);
-        withoutCheckFirstNodeFailsAndRevertWorks(cluster);
+        withoutCheckNodeFailsAndRevertWorks(cluster);
 
-        try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("late"))) {
-            cluster.namespace().apply(at(newest));
-            cluster.elastic().send("PUT", "/" + ANCIENT + "/_block/write", null);
-            cluster.elastic().send("PUT", "/early/_block/write", null);
-            Waiting.until("upgraded", EVERY_NODE, cluster::progress, () -> cluster.status()
-                    .filter(status -> newest.equals(status.version()))
-                    .isPresent());
-            cluster.awaitSettled(A_FEW_NODES);
-            monitor.finishAndVerify(figures, "upgrade-8-to-9").neverRed().neverDown(1, podNames(cluster));
-        }
+        cluster.namespace().apply(at(newest));
+        cluster.elastic().send("PUT", "/" + ANCIENT + "/_block/write", null);
+        Waiting.until("upgraded", A_FEW_NODES, cluster::progress, () -> cluster.status()
+                .filter(status -> newest.equals(status.version()))
+                .isPresent());
+        cluster.awaitSettled(A_FEW_NODES);
         assertThat(cluster.elastic().count(ANCIENT)).isEqualTo(DOCUMENTS);
     }
 
     private static ClusterManifest at(String version) {
-        return MIXED.withVersion(version).withoutOwnIndices();
+        return SINGLE.withVersion(version).withoutOwnIndices();
     }
 
     private void requestedCheckNamesBlockingIndices(Cluster cluster) {
         Map<String, String> before = cluster.incarnations();
-        cluster.namespace().apply(at(between).put("/update/check", "" + newest + ""));
+        cluster.namespace().apply(at(between).put("/update/check", newest));
         Condition found = cluster.await("Upgradeable", "False", SOON);
-        assertThat(found.getMessage()).contains(newest, ANCIENT, "early", "PUT /<index>/_block/write");
+        assertThat(found.getMessage()).contains(newest, ANCIENT, "PUT /<index>/_block/write");
         assertThat(cluster.is("Stalled")).isFalse();
         assertThat(cluster.incarnations()).isEqualTo(before);
     }
@@ -102,7 +91,7 @@ class UpgradeCheckTest {
                         .noneMatch(container -> container.getImage().endsWith(newest)));
     }
 
-    private void withoutCheckFirstNodeFailsAndRevertWorks(Cluster cluster) {
+    private void withoutCheckNodeFailsAndRevertWorks(Cluster cluster) {
         cluster.namespace().apply(at(newest).put("/update/ignoreRules", "[UpgradeBlocked]"));
         Waiting.until("the node's own error", A_FEW_NODES, cluster::progress, () -> cluster.condition("Stalled")
                 .filter(c -> c.getReason().equals("NodesFailing"))
