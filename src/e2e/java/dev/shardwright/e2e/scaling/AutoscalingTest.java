@@ -77,10 +77,12 @@ class AutoscalingTest {
     @Test
     @DisplayName("disk usage above the target: volumes grow to maxStorage, no pod restarts")
     void volumes(TestNamespaces namespaces, Figures figures) {
-        ClusterManifest scaling = ONE.putInPool(
-                "data",
-                "autoscaling",
-                "{minReplicas: 1, maxReplicas: 1, maxStorage: 2Gi, diskPercent: 30, scaleUpCooldown: 10s}");
+        ClusterManifest scaling = ClusterManifest.load("single")
+                .putInPool("node", "storage", "{size: 1Gi}")
+                .putInPool(
+                        "node",
+                        "autoscaling",
+                        "{minReplicas: 1, maxReplicas: 1, maxStorage: 2Gi, diskPercent: 30, scaleUpCooldown: 10s}");
         Cluster cluster = namespaces
                 .open("auto-volumes")
                 .requireVolumeExpansion()
@@ -91,7 +93,7 @@ class AutoscalingTest {
             Exec.shell(
                     cluster.namespace().client(),
                     cluster.namespace().name(),
-                    "small-data-0",
+                    "single-node-0",
                     Names.CONTAINER,
                     "dd if=/dev/zero of=/usr/share/elasticsearch/data/ballast bs=1M count=400 && sync");
             Waiting.until("a volume of 2Gi", A_FEW_NODES, () -> progress(cluster), () -> capacities(cluster)
@@ -143,7 +145,7 @@ class AutoscalingTest {
 
     private static Set<String> capacities(Cluster cluster) {
         return cluster.claims().stream()
-                .filter(c -> c.getMetadata().getName().equals(Names.claim("small-data-0")))
+                .filter(c -> c.getMetadata().getName().equals(Names.claim("single-node-0")))
                 .map(c -> c.getStatus().getCapacity().get("storage").toString())
                 .collect(Collectors.toSet());
     }

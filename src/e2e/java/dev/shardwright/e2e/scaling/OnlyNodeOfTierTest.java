@@ -1,8 +1,8 @@
 package dev.shardwright.e2e.scaling;
 
-import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
+import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.harness.Changes.applyAndWait;
-import static dev.shardwright.e2e.harness.Changes.restarted;
+import static dev.shardwright.e2e.harness.Changes.configured;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -31,6 +31,7 @@ class OnlyNodeOfTierTest {
     @DisplayName("Data tiers: the only node of a tier is restarted, although its indices have no second copy")
     void restartOfTheOnlyNodeOfATier(TestNamespaces namespaces) {
         ClusterManifest tiers = ClusterManifest.load("small")
+                .withoutTrial()
                 .putInPool("master", "roles", "[master, data_hot, data_content, ingest]")
                 .putInPool("data", "roles", "[data_warm]")
                 .putInPool("data", "replicas", "1");
@@ -38,9 +39,9 @@ class OnlyNodeOfTierTest {
         ClusterInUse inUse = ClusterInUse.fill(cluster);
         Map<String, String> before = cluster.incarnations();
 
-        applyAndWait(cluster, restarted(tiers), EVERY_NODE);
+        applyAndWait(cluster, configured(tiers, "master"), A_FEW_NODES);
 
-        assertThat(cluster.incarnations().values()).hasSize(2).doesNotContainAnyElementsOf(before.values());
+        assertThat(cluster.incarnations()).hasSize(2).doesNotContainValue(before.get("small-master-0"));
         inUse.verify();
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Order(EndToEnd.LONG + 2)
 @DisplayName("Pool renamed while a config change is pending on it")
 class PoolRenamedTest {
-    private static final ClusterManifest SMALL = ClusterManifest.load("small");
+    private static final ClusterManifest SMALL = ClusterManifest.load("small").withoutTrial();
 
     @Test
     @DisplayName("pool renamed while a config change is pending on it, with an index without replicas:"
@@ -47,7 +47,7 @@ class PoolRenamedTest {
             cluster.awaitPlan(
                     "a blocked restart of a data node",
                     Duration.ofMinutes(1),
-                    p -> p.node().startsWith("small-data-") && p.intent() == Intent.Restart && p.blockedBy() != null);
+                    p -> p.intent() == Intent.Restart && "OnlyCopyOfShard".equals(p.blockedBy()));
 
             applyAndWait(cluster, renamed(pending, "data", "store"), EVERY_NODE);
 

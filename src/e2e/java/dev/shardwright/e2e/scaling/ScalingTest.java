@@ -73,15 +73,15 @@ class ScalingTest {
     @Tag("full")
     @DisplayName("one mixed node -> dedicated pools: the new master joins before the old one leaves")
     void mixedToDedicated(TestNamespaces namespaces, Figures figures) {
-        ClusterManifest mixed = ClusterManifest.load("single");
-        ClusterManifest dedicated = mixed.with(
-                m -> m.spec().set("nodePools", ClusterManifest.load("small").pools()));
+        ClusterManifest mixed = ClusterManifest.load("single").withoutTrial();
+        ClusterManifest two = replicas(ClusterManifest.load("small"), "data", 1);
+        ClusterManifest dedicated = mixed.with(m -> m.spec().set("nodePools", two.pools()));
         Cluster cluster = namespaces.open("scale-mixed").apply(mixed).awaitGreen();
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("single"))) {
             applyAndWait(cluster, dedicated, EVERY_NODE);
 
-            assertThat(podNames(cluster)).containsExactly("single-data-0", "single-data-1", "single-master-0");
+            assertThat(podNames(cluster)).containsExactly("single-data-0", "single-master-0");
             monitor.finishAndVerify(figures, "mixed-to-dedicated")
                     .neverRed()
                     .neverWithoutMasters()
