@@ -58,19 +58,27 @@ public final class Drift {
         return Optional.empty();
     }
 
+    /** Entries can have the same key, such as two mounts of one volume, or one port with two protocols. */
     private static JsonNode counterpart(JsonNode entry, JsonNode list) {
-        for (String key : KEYS) {
-            if (!entry.has(key)) {
-                continue;
-            }
-            for (JsonNode candidate : list) {
-                if (entry.get(key).equals(candidate.get(key))) {
-                    return candidate;
-                }
-            }
-            return null;
+        List<JsonNode> candidates = withKeyOf(entry, list);
+        if (candidates.size() == 1) {
+            return candidates.getFirst();
         }
-        return null;
+        return candidates.stream()
+                .filter(candidate -> find(entry, candidate).isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static List<JsonNode> withKeyOf(JsonNode entry, JsonNode list) {
+        for (String key : KEYS) {
+            if (entry.has(key)) {
+                return list.valueStream()
+                        .filter(candidate -> entry.get(key).equals(candidate.get(key)))
+                        .toList();
+            }
+        }
+        return List.of();
     }
 
     /** Empty objects and lists are equal to missing ones, because the API server omits some of them. */

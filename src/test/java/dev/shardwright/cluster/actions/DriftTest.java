@@ -65,6 +65,28 @@ class DriftTest {
         assertThat(find(wanted, actual)).contains(path);
     }
 
+    @ParameterizedTest(name = "{0} and {1}")
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'name': 'config', 'mountPath': '/a'}    | {'name': 'config', 'mountPath': '/b'}",
+                "{'port': 53, 'protocol': 'TCP'}          | {'port': 53, 'protocol': 'UDP'}",
+                "{'containerPort': 53, 'protocol': 'TCP'} | {'containerPort': 53, 'protocol': 'UDP'}",
+            })
+    void tellsEntriesWithTheSameKeyApart(String first, String second) {
+        String wanted = list(first, second);
+
+        assertThat(find(wanted, wanted)).isEmpty();
+        assertThat(find(wanted, list(second, first))).isEmpty();
+        assertThat(find(wanted, list(first))).isPresent();
+        assertThat(find(wanted, list(first, first))).contains("[1]");
+    }
+
+    private static String list(String... entries) {
+        return "[" + String.join(", ", entries) + "]";
+    }
+
     private static Optional<String> find(String wanted, String actual) {
         return Drift.find(json(wanted), json(actual));
     }

@@ -2,6 +2,8 @@ package dev.shardwright.kibana.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.PodUser;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.certificates.CertificateAuthority.IssuedCertificate;
@@ -10,6 +12,7 @@ import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kibana.plan.KibanaLogin;
 import dev.shardwright.kibana.plan.PodState;
 import dev.shardwright.kibana.plan.Rollout;
+import dev.shardwright.kubernetes.apply.Drift;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -231,6 +234,12 @@ class RenderingTest {
         assertThat(template.getSpec().getInitContainers())
                 .extracting(Container::getImage)
                 .containsExactly("docker.elastic.co/kibana/kibana:8.19.21");
+    }
+
+    @Test
+    void unchangedTemplateWithSeveralMountsOfOneVolumeHasNoDrift() {
+        JsonNode template = new ObjectMapper().valueToTree(template());
+        assertThat(Drift.find(template, template)).isEmpty();
     }
 
     @Test
