@@ -50,6 +50,7 @@ class ElasticUserTest {
             """;
     private static final String USER = "clusterRef: {name: single}\nroles: [orders-writer]\n";
     private static final String KEY = USER + "credential: ApiKey\n";
+    private static final String ROTATED = "rotationTrigger: now";
 
     private ClusterManifest manifest;
     private Cluster cluster;
@@ -67,9 +68,15 @@ class ElasticUserTest {
         operator.awaitReady();
         home = namespaces.open("users-" + major);
         home.apply(ROLES);
-        users = new Resources(home).apply("ElasticUser", "by-password", USER).apply("ElasticUser", "by-key", KEY);
+        users = new Resources(home)
+                .apply("ElasticUser", "by-password", USER)
+                .apply("ElasticUser", "by-key", KEY)
+                .apply("ElasticUser", "leaving", USER)
+                .apply("ElasticUser", "returning", USER)
+                .apply("ElasticUser", "early", "clusterRef: {name: single}\nroles: [later]\ncredential: ApiKey")
+                .apply("ElasticUser", "dropped", "clusterRef: {name: single}\nroles: [misspelled]");
         cluster = home.apply(manifest).awaitGreen();
-        awaitReady(users, "by-password", "by-key");
+        awaitReady(users, "by-password", "by-key", "leaving", "returning");
         cluster.elastic().send("PUT", "/orders", "{\"settings\": {\"number_of_replicas\": 0}}");
         List<Application> applications =
                 List.of(Application.start(home, "by-password"), Application.start(home, "by-key"));
@@ -79,17 +86,22 @@ class ElasticUserTest {
                 .isEqualTo("403");
 
         rolesThatDoNotExistAreNamed();
-        everythingIsReplaced();
-        applications.forEach(application -> application.assertWritesWith(2));
+
+        // The replacement of the authority takes minutes, so other users come and go meanwhile.
+        String authority = home.secret("by-key", "ca.crt");
+        String firstOfReturning = login(home, "returning");
+        beginToReplaceEverything();
+        deletionEndsAllAccess();
         anotherNamespaceNeedsAGrant(namespaces.open("tenant-" + major));
+        awaitAnotherLogin("returning", firstOfReturning);
         new Permissions(operator, home).grant("adopt-orphans");
         aUserThatComesBackKeepsItsPassword();
-        deletionEndsAllAccess();
+
+        awaitEndOf(authority);
+        applications.forEach(application -> application.assertWritesWith(2));
     }
 
     private void rolesThatDoNotExistAreNamed() {
-        users.apply("ElasticUser", "early", "clusterRef: {name: single}\nroles: [later]\ncredential: ApiKey")
-                .apply("ElasticUser", "dropped", "clusterRef: {name: single}\nroles: [misspelled]");
         assertThat(users.await(ElasticUser.class, "early", "Ready", "False", "RoleMissing", SOON)
                         .getMessage())
                 .contains("later");
@@ -103,17 +115,19 @@ class ElasticUserTest {
         assertThat(status(first, "/_cluster/health")).isEqualTo("200");
 
         cluster.elastic().send("PUT", "/_security/role/later", "{\"cluster\": [\"manage_own_api_key\"]}");
-        Waiting.until("a key for the new definition", SOON, () -> "", () -> !login(home, "early")
-                .equals(first));
+        awaitAnotherLogin("early", first);
         assertThat(status(login(home, "early"), "/_cluster/health")).isEqualTo("403");
     }
 
-    private void everythingIsReplaced() {
-        String authority = home.secret("by-key", "ca.crt");
-        users.apply("ElasticUser", "by-password", USER + "rotationTrigger: now")
-                .apply("ElasticUser", "by-key", KEY + "rotationTrigger: now");
+    private void beginToReplaceEverything() {
+        users.apply("ElasticUser", "by-password", USER + ROTATED)
+                .apply("ElasticUser", "by-key", KEY + ROTATED)
+                .apply("ElasticUser", "returning", USER + ROTATED);
         manifest = manifest.put("/certificates", "{rotationTrigger: now}");
         home.apply(manifest);
+    }
+
+    private void awaitEndOf(String authority) {
         Waiting.until(
                 "only the new authority in the Secret", Duration.ofMinutes(10), cluster::progress, () -> !home.secret(
                                 "by-key", "ca.crt")
@@ -148,35 +162,33 @@ class ElasticUserTest {
      * The user comes back as after a restore: the Secret has no owner, and the resource has a new UID and no status.
      */
     private void aUserThatComesBackKeepsItsPassword() {
-        String before = login(home, "by-password");
+        String before = login(home, "returning");
         home.client()
-                .resource(users.get(ElasticUser.class, "by-password"))
+                .resource(users.get(ElasticUser.class, "returning"))
                 .withPropagationPolicy(DeletionPropagation.ORPHAN)
                 .delete();
-        Waiting.until("the user gone", SOON, () -> "", () -> users.find(ElasticUser.class, "by-password")
+        Waiting.until("the user gone", SOON, () -> "", () -> users.find(ElasticUser.class, "returning")
                 .isEmpty());
         awaitRefused(List.of(before));
 
-        users.apply("ElasticUser", "by-password", USER + "rotationTrigger: now");
-        awaitReady(users, "by-password");
+        users.apply("ElasticUser", "returning", USER + ROTATED);
+        awaitReady(users, "returning");
 
-        assertThat(login(home, "by-password")).isEqualTo(before);
+        assertThat(login(home, "returning")).isEqualTo(before);
     }
 
-    /** With a new user, because the keys of one that has just come back end without a deletion. */
     private void deletionEndsAllAccess() {
-        awaitReady(users.apply("ElasticUser", "leaving", USER), "leaving");
         String password = login(home, "leaving");
         String created = curl(
                 password,
                 "--header Content-Type:application/json --data '{\"name\": \"own\"}'",
                 "/_security/api_key?filter_path=encoded");
-        List<String> logins = List.of(password, login(home, "by-key"), "ApiKey " + created.split("\"", -1)[3]);
+        List<String> logins = List.of(password, login(home, "early"), "ApiKey " + created.split("\"", -1)[3]);
         assertThat(logins)
                 .allMatch(login -> status(login, "/_security/_authenticate").equals("200"));
 
         users.delete(ElasticUser.class, "leaving", SOON);
-        users.delete(ElasticUser.class, "by-key", SOON);
+        users.delete(ElasticUser.class, "early", SOON);
 
         awaitRefused(logins);
     }
@@ -185,6 +197,11 @@ class ElasticUserTest {
         for (String name : names) {
             resources.await(ElasticUser.class, name, "Ready", "True", "Available", SOON);
         }
+    }
+
+    private void awaitAnotherLogin(String user, String before) {
+        Waiting.until("another login of " + user, SOON, () -> "", () -> !login(home, user)
+                .equals(before));
     }
 
     private void awaitRefused(List<String> logins) {
