@@ -8,7 +8,6 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.content.generated.Server;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.ElasticsearchVersions;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
@@ -25,10 +24,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** An application writes through an alias, without retries, while the operator moves it. */
+/**
+ * An application writes through an alias, without retries, while the operator moves it. {@link KnownInputs} has the move
+ * on each major version.
+ */
 @EndToEnd
 @Tag("full")
 @DisplayName("From one index to the next")
@@ -42,14 +43,12 @@ class NextIndexTest {
     private Resources resources;
     private RealServer server;
 
-    @ParameterizedTest(name = "on Elasticsearch {0}: no write fails on the way to the next index")
-    @ValueSource(ints = {7, 8, 9})
-    void story(int major, TestNamespaces namespaces, Operator operator) throws Exception {
-        ClusterManifest manifest = ClusterManifest.load("single")
-                .withVersion(ElasticsearchVersions.AVAILABLE.major(major))
-                .put("/http", "tls: {disabled: true}");
+    @Test
+    @DisplayName("no write fails on the way to the next index")
+    void story(TestNamespaces namespaces, Operator operator) throws Exception {
+        ClusterManifest manifest = ClusterManifest.load("single").put("/http", "tls: {disabled: true}");
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("next-index-" + major);
+        TestNamespace namespace = namespaces.open("next-index");
         resources = new Resources(namespace);
         // Applied before its cluster, so that the node starts with the privileges that it needs.
         declare(FIRST);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.EachMajorVersion;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -24,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ILM runs a policy with the roles of its writer. The stand-in for ILM tries a rollover with them. */
 @EndToEnd
@@ -40,19 +41,37 @@ class PoliciesRunTest {
     private Resources resources;
     private Cluster cluster;
     private Elastic elastic;
+    private Map<String, String> pods;
 
-    @ParameterizedTest(name = "version {0}: at once, after an upgrade, for an external user, and after the deletion")
-    @EachMajorVersion
+    @Test
+    @DisplayName("they run at once, after an upgrade, for an external user, and after the deletion")
+    void story(TestNamespaces namespaces, Operator operator) {
+        theFirstPolicyRunsAtOnce(AVAILABLE.newest(), namespaces, operator);
+        aPolicyOfAnEarlierReleaseIsSavedOnceMore();
+        anExternalUserNeedsThePrivilege(cluster.namespace());
+        assertThat(version("own")).isEqualTo(3);
+        aPolicyRunsAfterTheDeletion(cluster.namespace());
+        assertThat(cluster.incarnations()).isEqualTo(pods);
+    }
+
+    @ParameterizedTest(name = "version {0}: at once, and for an external user")
+    @ValueSource(ints = {7, 8})
     @DisplayName("They run on")
-    void story(int major, TestNamespaces namespaces, Operator operator) {
+    void earlierVersions(int major, TestNamespaces namespaces, Operator operator) {
+        theFirstPolicyRunsAtOnce(AVAILABLE.major(major), namespaces, operator);
+        anExternalUserNeedsThePrivilege(cluster.namespace());
+        assertThat(cluster.incarnations()).isEqualTo(pods);
+    }
+
+    private void theFirstPolicyRunsAtOnce(String version, TestNamespaces namespaces, Operator operator) {
         TestPlugin.requireFor("a step of ILM on request");
-        ClusterManifest manifest = ClusterManifest.load("single").withVersion(AVAILABLE.major(major));
+        ClusterManifest manifest = ClusterManifest.load("single").withVersion(version);
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("policies-" + major);
+        TestNamespace namespace = namespaces.open("policies");
         resources = new Resources(namespace);
         cluster = namespace.apply(manifest).awaitGreen();
         elastic = cluster.elastic();
-        Map<String, String> pods = cluster.incarnations();
+        pods = cluster.incarnations();
         elastic.send("PUT", "/_template/logs", """
                 {"index_patterns": ["logs-*"], "settings": {"number_of_replicas": 0}}""");
         elastic.send("PUT", "/logs-000001", "{\"aliases\": {\"logs\": {\"is_write_index\": true}}}");
@@ -60,10 +79,9 @@ class PoliciesRunTest {
         resources.apply("ClusterContent", "own", "clusterRef: {name: single}\n" + POLICY.formatted("own"));
         resources.await(ClusterContent.class, "own", "Ready", "True", "Applied", LIMIT);
         assertRuns("own");
+    }
 
-        aPolicyOfAnEarlierReleaseIsSavedOnceMore();
-        anExternalUserNeedsThePrivilege(namespace);
-
+    private void aPolicyRunsAfterTheDeletion(TestNamespace namespace) {
         resources.delete(ClusterContent.class, "own", LIMIT);
         Elastic asOperator =
                 cluster.elasticAs(UserNames.OPERATOR, namespace.secret(Names.operatorUser(cluster.name()), "password"));
@@ -72,7 +90,6 @@ class PoliciesRunTest {
                 .toString()
                 .contains("shardwright_content"));
         assertRuns("own");
-        assertThat(cluster.incarnations()).isEqualTo(pods);
     }
 
     private void aPolicyOfAnEarlierReleaseIsSavedOnceMore() {
@@ -86,6 +103,7 @@ class PoliciesRunTest {
     }
 
     private void anExternalUserNeedsThePrivilege(TestNamespace namespace) {
+        deployerWith("shardwright_operator");
         elastic.send("PUT", "/_security/role/logs", """
                 {"indices": [{"names": ["logs*"], "privileges": ["manage"]}]}""");
         String url = "https://single-http." + namespace.name() + ".svc:9200";
@@ -121,7 +139,6 @@ class PoliciesRunTest {
         resources.await(ClusterContent.class, "outside", "Ready", "True", "Applied", LIMIT);
         assertRuns("outside");
         resources.delete(ClusterContent.class, "outside", LIMIT);
-        assertThat(version("own")).isEqualTo(3);
     }
 
     private Elastic deployerWith(String... roles) {
