@@ -8,6 +8,14 @@ patches:
     apiVersion: shardwright.dev/v1alpha1
     kind: Kibana
     metadata: {name: logs}
+# Three nodes with all roles are the fewest that stay available in an upgrade. Trial pods store no lines.
+- target: {kind: ElasticCluster}
+  patch: |
+    - {op: test, path: /spec/nodePools/0/name, value: master}
+    - {op: remove, path: /spec/nodePools/0}
+    - {op: replace, path: /spec/nodePools/0/replicas, value: 3}
+    - {op: add, path: /spec/nodePools/0/roles/-, value: master}
+    - {op: add, path: /spec/update/trial, value: Never}
 # Only the logs of this namespace. The nodes of dev/cluster share one host, so each has its own folders there.
 - patch: |
     apiVersion: apps/v1

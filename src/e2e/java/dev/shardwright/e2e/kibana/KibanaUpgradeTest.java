@@ -35,14 +35,14 @@ class KibanaUpgradeTest {
         String newest = AVAILABLE.newest();
         operator.awaitReady();
         KibanaResource.provideImages(previous, newest);
-        ClusterManifest manifest = ClusterManifest.load("single").put("/version", '"' + previous + '"');
+        ClusterManifest manifest = ClusterManifest.load("single").withoutTrial().withVersion(previous);
         Cluster cluster = namespaces.open("major").apply(manifest).awaitGreen();
         KibanaResource kibana =
                 new KibanaResource(cluster, "logs").apply("replicas: 2").awaitReady();
         assertThat(kibana.version()).contains(previous);
         String connector = kibana.createConnector();
 
-        cluster.namespace().apply(manifest.put("/version", '"' + newest + '"'));
+        cluster.namespace().apply(manifest.withVersion(newest));
         cluster.awaitSettled(EVERY_NODE);
         Waiting.until("Kibana " + newest, KibanaResource.START, kibana::state, () -> kibana.version()
                 .filter(newest::equals)

@@ -43,9 +43,8 @@ class MinioSampleTest {
         TestNamespace namespace = namespaces.open("minio");
         Resources resources = new Resources(namespace);
         S3Server minio = S3Server.minio(namespace, new S3Keys("change-me", "change-me-please"), HOST);
-        Cluster cluster = namespace
-                .apply(minio.reachedBy(ClusterManifest.load("single").named("quickstart"), HOST))
-                .awaitGreen();
+        ClusterManifest manifest = ClusterManifest.load("single").withoutTrial().named("quickstart");
+        Cluster cluster = namespace.apply(minio.reachedBy(manifest, HOST)).awaitGreen();
         cluster.elastic().index("logs", 2_000);
         cluster.elastic().send("POST", "/logs/_flush", null);
 
