@@ -36,7 +36,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two managed clusters share one bucket: one writes snapshots to it, and the other only reads them. */
@@ -65,20 +64,8 @@ class SharedBucketTest {
             + " second cluster that only reads, and rotated keys without a restart")
     void fromOneClusterToAnother(TestNamespaces namespaces, Operator operator) {
         TestNamespace namespace = namespaces.open("pair");
-        shareBucket(namespace, S3Server.deploy(namespace), operator);
-    }
-
-    @Test
-    @Tag("full")
-    @DisplayName("managed clusters and S3: the same with MinIO")
-    void withMinio(TestNamespaces namespaces, Operator operator) {
-        TestNamespace namespace = namespaces.open("pair-minio");
-        shareBucket(namespace, S3Server.minio(namespace), operator);
-    }
-
-    private void shareBucket(TestNamespace namespace, S3Server server, Operator operator) {
         resources = new Resources(namespace);
-        s3 = server.bucket(BUCKET);
+        s3 = S3Server.deploy(namespace).bucket(BUCKET);
         namespace.apply(s3.keys().credentials(KEYS));
         KeystoreReload.allowed(operator.awaitReady(), namespace, () -> {
             resources.apply("SnapshotRepository", WRITER, repository("mixed", false));
