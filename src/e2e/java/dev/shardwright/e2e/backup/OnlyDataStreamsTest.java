@@ -47,6 +47,10 @@ class OnlyDataStreamsTest {
         TestNamespace namespace = namespaces.open("streams");
         manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         resources = new Resources(namespace);
+        resources.apply(
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
         cluster = namespace.apply(manifest).awaitGreen();
         ClusterInUse.fillWithStreams(cluster);
     }
@@ -54,10 +58,6 @@ class OnlyDataStreamsTest {
     @Test
     @DisplayName("Only data streams: a deleted stream is restored and verified")
     void restore() {
-        resources.apply(
-                "SnapshotRepository",
-                "backups",
-                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
         resources.apply("Snapshot", "events", "repositoryRef: {name: backups}\nindices: [" + STREAM + "]");
         resources.await(Snapshot.class, "events", "Succeeded", "True", "Completed", SOON);
         Elastic api = cluster.elastic();

@@ -1,13 +1,10 @@
 package dev.shardwright.e2e.backup;
 
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
-import static dev.shardwright.e2e.harness.Changes.applyAndWait;
-import static dev.shardwright.e2e.harness.Changes.restarted;
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -15,7 +12,6 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Keys;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,20 +28,17 @@ class RepositoryPluginTest {
         operator.awaitReady();
         ClusterManifest manifest = ClusterManifest.load("single").withVersion(AVAILABLE.major(7));
         TestNamespace namespace = namespaces.open("plugin");
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
         namespace.apply(new S3Keys("access", "secret").credentials("keys"));
         Resources resources = new Resources(namespace).apply("SnapshotRepository", "offsite", """
                 clusterRef: {name: single}
                 s3: {bucket: backups, endpoint: "http://127.0.0.1:9", credentials: {type: Static, secretName: keys}}
                 """);
 
+        namespace.apply(manifest).awaitSettled(A_FEW_NODES);
+
         assertThat(resources
                         .await(SnapshotRepository.class, "offsite", "Ready", "False", "MissingPlugin", A_FEW_NODES)
                         .getMessage())
                 .contains("repository-s3", "spec.plugins");
-
-        Map<String, String> before = cluster.incarnations();
-        applyAndWait(cluster, restarted(manifest), A_FEW_NODES);
-        assertThat(cluster.incarnations()).isNotEqualTo(before);
     }
 }

@@ -18,6 +18,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,9 +45,11 @@ class RepositoryStopsNoNodeTest {
                     -Dcom.amazonaws.sdk.stsMetadataServiceEndpointOverride=%1$s
             """;
 
-    @Test
-    @DisplayName("No repository stops a node: with WebIdentity it has role, token and region, and starts")
-    void webIdentity(TestNamespaces namespaces, Operator operator) {
+    private static ClusterManifest identityManifest;
+    private static Cluster withIdentity;
+
+    @BeforeAll
+    static void nodeWithWebIdentity(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("identity");
         S3Server s3 = S3Server.deploy(namespace);
@@ -59,10 +62,15 @@ class RepositoryStopsNoNodeTest {
                   pathStyleAccess: true
                   credentials: {type: WebIdentity, roleArn: "%s"}
                 """.formatted(s3.endpoint(), ROLE));
-        namespace
-                .apply(ClusterManifest.load("single")
-                        .putInPool("node", "podTemplate", WITHOUT_AWS.formatted(s3.endpoint())))
-                .awaitGreen();
+        identityManifest =
+                ClusterManifest.load("single").putInPool("node", "podTemplate", WITHOUT_AWS.formatted(s3.endpoint()));
+        withIdentity = namespace.apply(identityManifest).awaitSettled(Cluster.FORMATION);
+    }
+
+    @Test
+    @DisplayName("No repository stops a node: with WebIdentity it has role, token and region, and starts")
+    void webIdentity() {
+        TestNamespace namespace = withIdentity.namespace();
 
         assertThat(Exec.shell(
                         namespace.client(),
@@ -75,21 +83,18 @@ class RepositoryStopsNoNodeTest {
 
     @Test
     @DisplayName("No repository stops a node: a setting of an Azure client without its account restarts nothing")
-    void azureSettingWithoutAccount(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("azure");
-        ClusterManifest manifest = ClusterManifest.load("single");
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
-        Map<String, String> before = cluster.incarnations();
+    void azureSettingWithoutAccount() {
+        TestNamespace namespace = withIdentity.namespace();
+        Map<String, String> before = withIdentity.incarnations();
 
-        namespace.apply(manifest.put("/config", "{azure.client.backups.max_retries: 1}"));
+        namespace.apply(identityManifest.put("/config", "{azure.client.backups.max_retries: 1}"));
         assertThat(new Resources(namespace)
                         .await(ElasticCluster.class, "single", "Stalled", "True", "InvalidSpec", Changes.A_FEW_NODES)
                         .getMessage())
                 .contains("azure.client.backups.account");
 
-        Changes.applyAndWait(cluster, manifest, Changes.A_FEW_NODES);
-        assertThat(cluster.incarnations()).isEqualTo(before);
+        Changes.applyAndWait(withIdentity, identityManifest, Changes.A_FEW_NODES);
+        assertThat(withIdentity.incarnations()).isEqualTo(before);
     }
 
     @Test

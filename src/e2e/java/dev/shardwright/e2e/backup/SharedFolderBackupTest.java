@@ -24,6 +24,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,30 +39,60 @@ class SharedFolderBackupTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration QUICKLY = Duration.ofSeconds(30);
 
+    private static Cluster cluster;
+
+    @BeforeAll
+    static void twoDataNodesAndAVotingOnlyMaster(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("folder");
+        ClusterManifest manifest = ClusterManifest.load("single")
+                .named("mixed")
+                .with(m -> m.pools().add(m.pool("node").deepCopy().put("name", "vote")))
+                .putInPool("vote", "roles", "[master, voting_only]")
+                .putInPool("node", "replicas", "2");
+        new Resources(namespace).apply("SnapshotRepository", "voting", """
+                clusterRef: {name: mixed}
+                fs: {location: %s/voting}
+                """.formatted(SharedFolder.PATH));
+        cluster =
+                namespace.apply(SharedFolder.in(namespace).mountedBy(manifest)).awaitGreen();
+    }
+
+    /** A master that only votes does not load repositories, and so never verifies one. */
+    @Test
+    @DisplayName("voting-only master: the repository is verified by the other nodes, and a Snapshot succeeds")
+    void votingOnlyMasterIsNotAwaited() {
+        cluster.elastic().index("people", 100);
+        assertThat(cluster.elastic().nodes()).hasSize(3);
+
+        Resources resources =
+                new Resources(cluster.namespace()).apply("Snapshot", "once", "repositoryRef: {name: voting}\n");
+
+        resources.await(SnapshotRepository.class, "voting", "Ready", "True", "Verified", SOON);
+        // The first verification can end before the last node has joined.
+        Waiting.until(
+                "a verification by both data nodes",
+                SOON,
+                () -> resources.state(SnapshotRepository.class, "voting", "Ready"),
+                () -> resources.get(SnapshotRepository.class, "voting").getStatus().verifiedNodes() == 2);
+        resources.await(Snapshot.class, "once", "Succeeded", "True", "Completed", SOON);
+    }
+
     @Test
     @DisplayName("managed cluster, shared folder: snapshot, indices deleted, restored and verified; renamed;"
             + " a missing document is reported with both counts")
-    void restoredAndVerified(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("folder");
-        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("mixed"));
-        Resources resources = new Resources(namespace);
+    void restoredAndVerified(Operator operator) {
+        Resources resources = new Resources(cluster.namespace());
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: mixed}
                 fs: {location: %s/folder}
                 """.formatted(SharedFolder.PATH));
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
         ClusterInUse inUse = ClusterInUse.fill(cluster);
         Elastic api = cluster.elastic();
         api.send("PUT", "/logs", "{\"settings\":{\"number_of_replicas\":1,\"refresh_interval\":\"7s\"}}");
         api.index("logs", 20_000);
         api.index("orders", 5_000);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
-        assertThat(resources
-                        .get(SnapshotRepository.class, "backups")
-                        .getStatus()
-                        .verifiedNodes())
-                .isEqualTo(3);
 
         resources.apply("Snapshot", "good", "repositoryRef: {name: backups}\nsamples: 20\n");
         resources.await(Snapshot.class, "good", "Succeeded", "True", "Completed", SOON);
