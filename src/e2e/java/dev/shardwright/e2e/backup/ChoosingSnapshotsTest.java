@@ -23,7 +23,7 @@ class ChoosingSnapshotsTest {
     @DisplayName("_latest takes the whole cluster, refusals name a snapshot that fits, and the plugin lists all")
     void usersSeeWhatTheyHave(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        MinioBackups backups = MinioBackups.in(namespaces.open("choosing"), "");
+        MinioBackups backups = MinioBackups.in(namespaces.open("choosing"));
         backups.index("orders", 3);
         String whole = backups.snapshot("whole", "");
         String single = backups.snapshot("single", "indices: [orders]");

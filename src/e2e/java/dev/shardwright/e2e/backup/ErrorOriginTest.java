@@ -38,7 +38,7 @@ class ErrorOriginTest {
             "a corrupt file on a node, a missing word list and refused keys are named, and only a lost file raises a doubt")
     void onlyTheRepositoryRaisesADoubt(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        backups = MinioBackups.in(namespaces.open("origin"), "");
+        backups = MinioBackups.in(namespaces.open("origin"));
         resources = backups.resources();
 
         corruptFileOnTheNode();
@@ -107,18 +107,17 @@ class ErrorOriginTest {
 
         backups.elastic().send("DELETE", "/refused", null);
         backups.minio().useKeys(keys);
-        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+        backups.awaitVerified();
     }
 
     private void drillReadsAgain() {
-        backups.schedule("backups", "retention: {maxCount: 1}");
+        backups.schedule("retention: {maxCount: 1}");
         assertThat(backups.awaitProtected("False", "ReadFailed")).contains("403", OLD);
-        backups.await(
-                "more snapshots than retention keeps", () -> backups.schedule().kept() >= 2);
+        backups.run();
+        backups.run();
+        assertThat(backups.schedule().kept()).as("runs in spite of maxCount").isEqualTo(2);
 
-        backups.schedule(
-                "backups",
-                "retention: {maxCount: 1}, suspend: true, drill: {schedule: '0 0 1 7 *', scratchIndices: {}}");
+        backups.schedule("retention: {maxCount: 1}, drill: {schedule: '0 0 1 7 *', scratchIndices: {}}");
         backups.await(
                 "a drill, and retention",
                 () -> backups.schedule().lastProof() != null

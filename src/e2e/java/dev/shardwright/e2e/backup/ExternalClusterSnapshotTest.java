@@ -2,6 +2,7 @@ package dev.shardwright.e2e.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
@@ -10,11 +11,9 @@ import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
-import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
@@ -22,12 +21,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes a snapshot of an external cluster to an S3 server. */
+/** Snapshots and drills of an external cluster, with an S3 server. */
 @EndToEnd
 @Tag("full")
 @OwnOperator
@@ -40,27 +40,32 @@ class ExternalClusterSnapshotTest {
     private static final List<String> INDICES = List.of("logs-1", "logs-2", "logs-3", "orders", "people");
     private static final int DOCUMENTS_PER_INDEX = 40_000;
 
-    @Test
-    @DisplayName("external cluster to S3: 200,000 documents in 5 indices, the operator killed at 10 random moments:"
-            + " one snapshot, every document counted")
-    void takesOneSnapshotWhileOperatorIsKilled(TestNamespaces namespaces, Operator operator, Figures figures)
-            throws InterruptedException {
+    private static Offsite offsite;
+
+    @BeforeAll
+    static void filledCluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        TestNamespace namespace = namespaces.open("external");
-        S3Server s3 = S3Server.deploy(namespace).bucket("backups");
-        OpenSearch source = OpenSearch.deploy(namespace, s3);
-        Elastic api = source.api();
+        offsite = Offsite.in(namespaces.open("external"));
+        Elastic api = offsite.api();
         INDICES.forEach(index -> {
             api.send("PUT", "/" + index, "{\"settings\":{\"number_of_shards\":3,\"number_of_replicas\":0}}");
             api.index(index, DOCUMENTS_PER_INDEX);
         });
-        Resources resources = new Resources(namespace);
+    }
+
+    @Test
+    @DisplayName("external cluster to S3: 200,000 documents in 5 indices, the operator killed at 10 random moments:"
+            + " one snapshot, every document counted")
+    void takesOneSnapshotWhileOperatorIsKilled(Operator operator, Figures figures) {
+        TestNamespace namespace = offsite.namespace();
+        Resources resources = offsite.resources();
+        Elastic api = offsite.api();
 
         resources.apply("SnapshotRepository", "offsite", """
                 external: {url: "%s", flavor: OpenSearch}
                 s3: {bucket: backups, basePath: external}
                 settings: {max_snapshot_bytes_per_sec: 40kb, shard_path_type: fixed}
-                """.formatted(source.url()));
+                """.formatted(offsite.url()));
         resources.await(SnapshotRepository.class, "offsite", "Ready", "True", "Verified", SOON);
 
         String spec = "repositoryRef: {name: offsite}\n";
@@ -88,7 +93,8 @@ class ExternalClusterSnapshotTest {
         assertThat(status.percent()).isEqualTo(100);
         assertThat(percents).as("progress between 0 and 100").hasSizeGreaterThan(2);
         assertThat(api.get("/_snapshot/offsite/_all").path("snapshots")).hasSize(1);
-        assertThat(s3.objects("backups", "external/")).anyMatch(key -> key.matches("external/indices/.*/__.*"));
+        assertThat(offsite.s3().objects("backups", "external/"))
+                .anyMatch(key -> key.matches("external/indices/.*/__.*"));
         assertThat(namespace
                         .client()
                         .configMaps()
@@ -103,6 +109,31 @@ class ExternalClusterSnapshotTest {
         resources.delete(Snapshot.class, "first", Duration.ofSeconds(30));
         resources.delete(SnapshotRepository.class, "offsite", Duration.ofSeconds(30));
         assertThat(api.get("/_snapshot/offsite/_all").path("snapshots")).hasSize(1);
+    }
+
+    /** OpenSearch reports the sizes of the indices in a snapshot in another way. */
+    @Test
+    @DisplayName("a drill on an external OpenSearch counts the documents, and leaves no copy")
+    void drillPasses() {
+        Resources resources = offsite.resources();
+        offsite.repository("backups", "backups", "drills", "");
+        String schedule = "schedule: '* * * * *'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: backups}}}\n";
+        resources.apply(
+                "SnapshotSchedule",
+                "often",
+                schedule + "drill: {schedule: '* * * * *', indices: [orders], scratchIndices: {}}");
+        new RequestedRuns(offsite.namespace(), "often").run("backups");
+        Waiting.until(
+                "a drill", SOON, () -> "", () -> !resources.all(Restore.class).isEmpty());
+        resources.apply("SnapshotSchedule", "often", schedule);
+
+        String drill = resources.all(Restore.class).getFirst().getMetadata().getName();
+        resources.awaitByWatch(Restore.class, drill, Restore::hasFinished, SOON);
+
+        assertThat(resources.state(Restore.class, drill, "Succeeded"))
+                .contains("Verified: " + DOCUMENTS_PER_INDEX + " documents");
+        assertThat(offsite.api().get("/_cat/indices/shardwright-drill-*?format=json"))
+                .isEmpty();
     }
 
     private static boolean isFinished(Resources resources) {

@@ -18,7 +18,6 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 @DisplayName("Storage of snapshots")
 class LastingStorageTest {
     private static final Duration SOON = Duration.ofMinutes(5);
-    private static final String SCHEDULE = "schedule: '* * * * *'\ntemplate: {spec: {repositoryRef: {name: %s}}}\n";
+    private static final String SCHEDULE =
+            "schedule: '* * * * *'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: %s}}}\n";
 
     private Resources resources;
 
@@ -44,6 +44,7 @@ class LastingStorageTest {
         TestNamespace namespace = namespaces.open("lasting-" + major);
         ClusterManifest manifest = SharedFolder.in(namespace)
                 .mountedBy(ClusterManifest.load("single").withVersion(AVAILABLE.major(major)))
+                .withoutTrial()
                 .put("/config", "{path.repo: [/tmp/backup, /usr/share/elasticsearch/data/backup, /snapshots]}");
         resources = new Resources(namespace);
         repository("scratch", "relative");
@@ -56,15 +57,12 @@ class LastingStorageTest {
         assertThat(awaitNotDurable("scratch")).startsWith("/tmp/backup/relative is on the emptyDir");
         assertThat(awaitNotDurable("beside")).contains("the data volume");
         resources.await(SnapshotRepository.class, "shared", "Ready", "True", "Verified", SOON);
-        List<String> schedules = List.of("scratch", "shared");
-        schedules.forEach(name -> resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(name)));
+        String onEmptyDir = scheduleWithOneRun(namespace, "scratch");
+        String deleted = scheduleWithOneRun(namespace, "shared");
         resources.apply("Snapshot", "kept", "repositoryRef: {name: beside}");
-        schedules.forEach(this::suspendAfterARun);
         resources.await(SnapshotSchedule.class, "scratch", "Protected", "False", "StorageNotDurable", SOON);
         resources.await(SnapshotSchedule.class, "shared", "Protected", "True", "LastRunSucceeded", SOON);
         resources.await(Snapshot.class, "kept", "Succeeded", "True", "Completed", SOON);
-        String onEmptyDir = lastSuccess("scratch");
-        String deleted = lastSuccess("shared");
         String inRepository = resources.get(Snapshot.class, deleted).getStatus().snapshot();
 
         cluster.elastic().send("DELETE", "/_snapshot/shared/" + inRepository, "");
@@ -105,20 +103,9 @@ class LastingStorageTest {
                 .getMessage();
     }
 
-    private void suspendAfterARun(String schedule) {
-        Waiting.until(
-                "a run of " + schedule,
-                SOON,
-                () -> resources.state(SnapshotSchedule.class, schedule, ""),
-                () -> lastSuccess(schedule) != null);
-        resources.apply("SnapshotSchedule", schedule, SCHEDULE.formatted(schedule) + "suspend: true");
-    }
-
-    private String lastSuccess(String schedule) {
-        return resources
-                .get(SnapshotSchedule.class, schedule)
-                .getStatus()
-                .lastSuccess()
-                .name();
+    /** The schedule has the name of its repository. Returns the name of the Snapshot. */
+    private String scheduleWithOneRun(TestNamespace namespace, String name) {
+        resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(name));
+        return new RequestedRuns(namespace, name).run(name);
     }
 }

@@ -15,26 +15,57 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
-/** One node with the repository "backups" in MinIO, and an old index with 100 documents. */
-record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources) {
+/**
+ * One node with a repository in MinIO, and an old index with 100 documents.
+ *
+ * @param repository the name of the repository, which is also its path
+ */
+record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources, String repository) {
     static final Duration SOON = Duration.ofMinutes(4);
     static final String OLD = "app-2024.01.01";
     private static final String BUCKET = "backups";
 
-    static MinioBackups in(TestNamespace namespace, String settings) {
-        MinioBackups backups =
-                new MinioBackups(namespace, S3Server.minio(namespace).bucket(BUCKET), new Resources(namespace));
-        namespace.apply(backups.minio.keys().credentials("keys"));
-        backups.repository("backups", settings);
+    /** Starts with the repository "backups". */
+    static MinioBackups in(TestNamespace namespace) {
+        S3Server minio = S3Server.minio(namespace).bucket(BUCKET);
+        MinioBackups backups = new MinioBackups(namespace, minio, new Resources(namespace), "backups");
+        namespace.apply(minio.keys().credentials("keys"));
+        backups.applyRepository("");
         namespace.apply(manifest()).awaitGreen();
-        backups.resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+        backups.awaitVerified();
         backups.index(OLD, 100);
         return backups;
+    }
+
+    /** Gives the next test a new repository and a new old index. Of what earlier tests made, only repositories stay. */
+    MinioBackups startOver(String name, String settings) {
+        deleteAll(IndexLifecycle.class);
+        deleteAll(SnapshotSchedule.class);
+        deleteAll(Restore.class);
+        deleteAll(Snapshot.class);
+        indices().forEach(index -> elastic().send("DELETE", "/" + index, null));
+        index(OLD, 100);
+        cluster().awaitGreen();
+        return withRepository(name, settings);
+    }
+
+    MinioBackups withRepository(String name, String settings) {
+        MinioBackups backups = new MinioBackups(namespace, minio, resources, name);
+        backups.applyRepository(settings);
+        backups.awaitVerified();
+        return backups;
+    }
+
+    void deleteAll(Class<? extends CustomResource<?, ?>> kind) {
+        for (CustomResource<?, ?> resource : resources.all(kind)) {
+            resources.delete(kind, resource.getMetadata().getName(), SOON);
+        }
     }
 
     static ClusterManifest manifest() {
@@ -64,27 +95,36 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
         return elastic().get("/_cat/indices/*,-.*?format=json").findValuesAsText("index");
     }
 
-    /** Its name is its path. All have one client, so a further one restarts no node. */
-    void repository(String name, String settings) {
-        resources.apply("SnapshotRepository", name, """
+    /** All have one client, so a further one restarts no node. */
+    void applyRepository(String settings) {
+        resources.apply("SnapshotRepository", repository, """
                 clusterRef: {name: single}
                 s3: {bucket: %s, basePath: %s, endpoint: "%s", region: us-east-1, pathStyleAccess: true, client: backups,
                   credentials: {type: Static, secretName: keys}}
                 settings: {%s}
-                """.formatted(BUCKET, name, minio.endpoint(), settings));
+                """.formatted(BUCKET, repository, minio.endpoint(), settings));
     }
 
-    /** A run every minute. */
-    void schedule(String repository, String more) {
+    void awaitVerified() {
+        resources.await(SnapshotRepository.class, repository, "Ready", "True", "Verified", SOON);
+    }
+
+    /** Its drills and its retention work by themselves, but each run needs {@link #run}. */
+    void schedule(String more) {
         resources.apply(
                 "SnapshotSchedule",
                 "often",
-                "{schedule: '* * * * *', template: {spec: {repositoryRef: {name: %s}}}, %s}"
+                "{schedule: '* * * * *', suspend: true, template: {spec: {repositoryRef: {name: %s}}}, %s}"
                         .formatted(repository, more));
     }
 
     SnapshotScheduleStatus schedule() {
         return resources.get(SnapshotSchedule.class, "often").getStatus();
+    }
+
+    /** Returns the name of the Snapshot. */
+    String run() {
+        return new RequestedRuns(namespace, "often").run(repository);
     }
 
     String awaitProtected(String status, String reason) {
@@ -114,7 +154,7 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
 
     /** Returns the name in the repository. */
     String snapshot(String name, String more) {
-        resources.apply("Snapshot", name, "{repositoryRef: {name: backups}, %s}".formatted(more));
+        resources.apply("Snapshot", name, "{repositoryRef: {name: %s}, %s}".formatted(repository, more));
         resources.await(Snapshot.class, name, "Succeeded", "True", "Completed", SOON);
         return resources.get(Snapshot.class, name).getStatus().snapshot();
     }
@@ -127,8 +167,8 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
     }
 
     List<String> files(String pattern) {
-        return minio.objects(BUCKET, "backups/").stream()
-                .filter(key -> key.matches("backups/" + pattern))
+        return minio.objects(BUCKET, repository + "/").stream()
+                .filter(key -> key.matches(repository + "/" + pattern))
                 .toList();
     }
 

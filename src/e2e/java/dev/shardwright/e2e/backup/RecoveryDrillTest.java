@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.backup.MinioBackups.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -31,18 +32,19 @@ class RecoveryDrillTest {
     @DisplayName("a drill proves a recovery from the bucket alone, writes nothing there, and finds lost files")
     void provesARecovery(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        backups = MinioBackups.in(namespaces.open("recovery-drill"), "");
+        backups = MinioBackups.in(namespaces.open("recovery-drill"));
         resources = backups.resources();
         new Permissions(operator, backups.namespace()).grant("drill-clusters");
         backups.namespace().apply(MinioBackups.manifest().put("/restoreFrom/repositoryRef/name", "backups"));
         backups.elastic().send("PUT", "/_security/role/reader", "{\"cluster\": [\"monitor\"]}");
-        backups.schedule("backups", "");
+        backups.schedule("");
+        String snapshot =
+                resources.get(Snapshot.class, backups.run()).getStatus().snapshot();
         backups.awaitProtected("True", "LastRunSucceeded");
-        backups.schedule("backups", "suspend: true");
-        backups.await(
-                "the end of the runs",
-                () -> backups.schedule().nextRun() == null
-                        && resources.all(Snapshot.class).stream().allMatch(Snapshot::hasFinished));
+        backups.await("the run as the recovery point", () -> {
+            RecoveryPoint point = backups.cluster().status().orElseThrow().recoveryPoint();
+            return point.outcome() == RecoveryPoint.Outcome.Restores && snapshot.equals(point.snapshot());
+        });
         List<String> files = files();
 
         Restore passed = drill();
@@ -88,10 +90,8 @@ class RecoveryDrillTest {
     }
 
     private void schedule(String drills) {
-        backups.schedule(
-                "backups",
-                "suspend: true, drill: {schedule: '%s', throwAwayCluster: {resources: %s, storage: {size: 1Gi}}}"
-                        .formatted(drills, MinioBackups.manifest().pool("node").get("resources")));
+        backups.schedule("drill: {schedule: '%s', throwAwayCluster: {resources: %s, storage: {size: 1Gi}}}"
+                .formatted(drills, MinioBackups.manifest().pool("node").get("resources")));
     }
 
     /** Each change of a repository adds a file. The original cluster writes tests-* when it verifies it. */

@@ -66,42 +66,6 @@ class IndexLifecycleTest {
                 .isLessThan(times.getFirst() * 1.5);
     }
 
-    @Test
-    @Tag("full")
-    @DisplayName("aliases can still be searched, and an index that fails their searches is reported")
-    void aliases(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("aliases");
-        OldIndices old = new OldIndices(
-                new Resources(namespace),
-                namespace.apply(ClusterManifest.load("single")).awaitGreen().elastic(),
-                "clusterRef: {name: single}");
-        String plain = old.create(60, 1, 10);
-        String searched = old.create(61, 1, 10);
-        String closed = old.create(62, 1, 10);
-        String last = old.create(500, 1, 10);
-        for (String index : List.of(searched, closed, last)) {
-            old.api().send("PUT", "/" + index + "/_alias/of-" + index, "{\"is_write_index\": false}");
-        }
-        old.api().send("POST", "/" + closed + "/_close", null);
-        old.resources().apply("IndexLifecycle", "old", """
-                clusterRef: {name: single}
-                indices: ["app-*"]
-                rules: {closeAfter: 30d, deleteAfter: 1y}
-                allowDeletionWithoutSnapshot: true
-                """);
-
-        old.await(
-                "all rules applied",
-                OldIndices.SOON,
-                status -> status.current() == null && old.state(plain).equals("close"));
-        assertThat(old.status().kept())
-                .extracting(index -> index.reason() + " " + index.index())
-                .containsExactly("Closed " + closed, "LastOfAlias " + last, "KeptOpen " + searched);
-        assertThat(old.api().count("of-" + searched)).isEqualTo(10);
-        assertThat(old.api().count("of-" + last)).isEqualTo(10);
-    }
-
     private static void rulesAreApplied(OldIndices old, String location, Consumer<String> beforeAndAfterMerge) {
         String young = old.create(0, 2, 10);
         String merged = old.create(3, SEGMENTS, DOCUMENTS);

@@ -4,8 +4,12 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.e2e.backup.RequestedRuns;
+import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.SharedFolder;
+import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -22,6 +26,15 @@ import java.util.function.Predicate;
 record OldIndices(Resources resources, Elastic api, String cluster) {
     static final Duration SOON = Duration.ofMinutes(4);
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu.MM.dd");
+
+    /** Starts one node with the repository "backups" in a folder. */
+    static OldIndices withRepository(TestNamespace namespace) {
+        String cluster = "clusterRef: {name: single}";
+        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
+        Resources resources = new Resources(namespace)
+                .apply("SnapshotRepository", "backups", cluster + "\nfs: {location: " + SharedFolder.PATH + "}");
+        return new OldIndices(resources, namespace.apply(manifest).awaitGreen().elastic(), cluster);
+    }
 
     /** The name of the index for that day. */
     static String name(int daysAgo) {
@@ -52,6 +65,13 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
         resources.apply("SnapshotRepository", "backups", cluster + "\n" + location);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         schedule("suspend: false");
+        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
+    }
+
+    /** Creates a suspended schedule for the repository of {@link #withRepository}, and gives it one run. */
+    void takeOneSnapshot(TestNamespace namespace) {
+        schedule("suspend: true");
+        new RequestedRuns(namespace, "often").run("backups");
         resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
     }
 

@@ -3,14 +3,11 @@ package dev.shardwright.e2e.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
-import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.OwnOperator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import io.fabric8.kubernetes.api.model.Event;
@@ -36,24 +33,19 @@ class OperatorKilledDuringLifecycleTest {
     void eachIndexOnce(TestNamespaces namespaces, Operator operator) throws InterruptedException {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("aging-killed");
-        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
-        OldIndices old = new OldIndices(
-                new Resources(namespace),
-                namespace.apply(manifest).awaitGreen().elastic(),
-                "clusterRef: {name: single}");
+        OldIndices old = OldIndices.withRepository(namespace);
         List<String> gone = IntStream.range(0, DELETED)
                 .mapToObj(i -> old.create(400 + i, 1, 1 + i))
                 .toList();
         String closed = old.create(60, 1, 5);
         String merged = old.create(3, 8, 50);
-        old.takeSnapshots("fs: {location: " + SharedFolder.PATH + "/aging-killed}");
-        old.schedule("suspend: true");
+        old.takeOneSnapshot(namespace);
         old.manage();
 
-        for (int kill = 0; kill < 8; kill++) {
+        // The merge is the last change, so a later kill would interrupt nothing.
+        for (int kill = 0; kill < 8 && old.segments(merged) != 1; kill++) {
             Thread.sleep(ThreadLocalRandom.current().nextLong(200, 4_000));
-            operator.kill();
-            operator.awaitReady();
+            operator.killAndAwaitNext();
         }
         old.await("all deleted", Duration.ofMinutes(8), status -> status.deletions() >= DELETED);
         old.await(
@@ -73,6 +65,5 @@ class OperatorKilledDuringLifecycleTest {
                 .extracting(Event::getMessage)
                 .hasSize(DELETED)
                 .doesNotHaveDuplicates();
-        namespace.close();
     }
 }

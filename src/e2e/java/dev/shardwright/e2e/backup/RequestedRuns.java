@@ -1,0 +1,50 @@
+package dev.shardwright.e2e.backup;
+
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.e2e.harness.TestNamespace;
+import dev.shardwright.e2e.harness.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** Adds runs to a suspended schedule, so that a test decides when they happen, and waits for no full minute. */
+public record RequestedRuns(TestNamespace namespace, String schedule) {
+    private static final Duration SOON = Duration.ofMinutes(4);
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** Takes a snapshot of the whole cluster. Returns the name of its Snapshot when the schedule reports the success. */
+    public String run(String repository) {
+        Resources resources = new Resources(namespace);
+        Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        while (resources.find(Snapshot.class, name(due)).isPresent()) {
+            due = due.plusSeconds(1);
+        }
+        String name = name(due);
+        namespace.apply("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: Snapshot
+                metadata:
+                  name: %s
+                  labels: {shardwright.dev/schedule: %s}
+                  annotations: {shardwright.dev/scheduled-at: "%s", shardwright.dev/default-deletion-policy: Retain}
+                spec: {repositoryRef: {name: %s}}
+                """.formatted(name, schedule, due, repository));
+        Waiting.until("the run " + name, SOON, () -> resources.state(Snapshot.class, name, ""), () -> resources
+                .get(SnapshotSchedule.class, schedule)
+                .getStatus()
+                .lastSuccess()
+                .name()
+                .equals(name));
+        return name;
+    }
+
+    private String name(Instant due) {
+        return schedule + "-" + STAMP.format(due);
+    }
+}
