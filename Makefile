@@ -84,8 +84,9 @@ recovery: ## Loses clusters with a random past, and compares what comes back: ma
 .PHONY: verify
 verify: ## Runs every check on the last commit, for hours, and continues where it was stopped. SHARD=1/2 runs half of them
 	@dev/require-linux "make verify"
-	$(foreach name,$(filter-out COMMIT SHARD ONLY RESULTS,$(.VARIABLES)),$(if $(filter command,$(origin $(name))),$(error make verify does not know $(name). Use COMMIT, SHARD, ONLY or RESULTS)))
-	@python3 -B dev/verify/verify.py $(if $(COMMIT),--commit='$(COMMIT)') $(if $(SHARD),--shard='$(SHARD)') $(if $(ONLY),--only='$(ONLY)') $(if $(RESULTS),--results='$(RESULTS)')
+	$(foreach name,$(filter-out COMMIT SHARD ONLY KEEP REPEAT RESULTS,$(.VARIABLES)),$(if $(filter command,$(origin $(name))),$(error make verify does not know $(name). Use COMMIT, SHARD, ONLY, KEEP, REPEAT or RESULTS)))
+	@python3 -B dev/verify/verify.py $(if $(COMMIT),--commit='$(COMMIT)') $(if $(SHARD),--shard='$(SHARD)') $(if $(ONLY),--only='$(ONLY)') \
+	  $(if $(KEEP),--keep='$(KEEP)') $(if $(REPEAT),--repeat='$(REPEAT)') $(if $(RESULTS),--results='$(RESULTS)')
 
 .PHONY: bench
 bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="start shards" selects sections

@@ -5,7 +5,6 @@ import contextlib
 import fcntl
 import os
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -13,6 +12,10 @@ import time
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from history import History
+from inputs import Inputs
+from page import counts, write_page
+from repository import check_out, find_commit, git
 from results import Results
 
 HOME = Path(os.environ.get("SHARDWRIGHT_CACHE", "~/.cache/shardwright")).expanduser().resolve() / "verify"
@@ -31,27 +34,8 @@ END_WITH_PARENT = [
 ]  # fmt: skip
 
 
-def git(*arguments: str | Path) -> str:
-    return subprocess.run(["git", *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
-
-
-def resolve(name: str) -> str:
-    try:
-        return git("rev-parse", "--quiet", "--verify", "--end-of-options", name + "^{commit}")
-    except subprocess.CalledProcessError:
-        sys.exit(f"COMMIT={name}: this checkout has no such commit. See git log.")
-
-
-def check_out(commit: str) -> Path:
-    """A clone of its own, so that edits during the run do not reach it. It keeps its build while the commit stays."""
-    clone = HOME / "checkout"
-    mark = clone / ".git" / f"verifies-{commit}"
-    if not mark.exists():
-        shutil.rmtree(clone, ignore_errors=True)
-        git("clone", "--quiet", "--no-checkout", ".", clone)
-    git("-C", clone, "checkout", "--quiet", "--force", "--detach", commit)
-    mark.touch()
-    return clone
+def resolve(variable: str, name: str) -> str:
+    return find_commit(name) or sys.exit(f"{variable}={name}: this checkout has no such commit. See git log.")
 
 
 def read_checks(clone: Path) -> dict[str, str]:
@@ -67,15 +51,19 @@ def find_classes(clone: Path) -> list[str]:
     return [file.stem for file in files if "\n@Tag(EndToEnd.RATIOS)" not in file.read_text()]
 
 
+def matching(names: list[str], variable: str, value: str) -> list[str]:
+    patterns = value.replace(",", " ").split()
+    for pattern in patterns:
+        if not any(fnmatchcase(name, pattern) for name in names):
+            sys.exit(f"{variable}: '{pattern}' is no check of dev/verify/checks.txt and no class of src/e2e/java.")
+    return [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
+
+
 def select(names: list[str], shard: str, only: str) -> list[str]:
     numbers = re.fullmatch(r"\s*(\d+)\s*/\s*(\d+)\s*", shard)
     if not numbers or not 1 <= int(numbers[1]) <= int(numbers[2]):
         sys.exit(f"SHARD={shard}: write the number of this machine and the number of machines, such as SHARD=1/2.")
-    patterns = only.replace(",", " ").split() or ["*"]
-    for pattern in patterns:
-        if not any(fnmatchcase(name, pattern) for name in names):
-            sys.exit(f"ONLY: '{pattern}' is no check of dev/verify/checks.txt and no class of src/e2e/java.")
-    chosen = [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
+    chosen = matching(names, "ONLY", only) or names
     if len(chosen) < int(numbers[1]):
         sys.exit(f"SHARD={shard}: nothing is left for this machine. Use at most {len(chosen)} machines.")
     return chosen[int(numbers[1]) - 1 :: int(numbers[2])]
@@ -129,30 +117,42 @@ def run_classes(names: list[str], clone: Path, results: Results) -> None:
     print(f"end-to-end classes: {failure or 'passed'}, after {(time.monotonic() - began) / 60:.0f} min", flush=True)
 
 
-def verify(commit: str, shard: str, only: str, folder: Path) -> bool:
-    clone = check_out(commit)
-    checks = read_checks(clone)
-    names = [*checks, *find_classes(clone)]
-    chosen = select(names, shard, only)
+def verify(commit: str, options: argparse.Namespace) -> bool:
+    folder = options.results.expanduser().resolve()
+    keep = resolve("KEEP", options.keep) if options.keep else None
+    if keep and (keep == commit or not (folder / keep[:8]).is_dir()):
+        sys.exit(f"KEEP={options.keep}: name an earlier commit that has results in {folder}.")
+    clone = HOME / "checkout"
+    check_out(commit, clone)
+    checks, classes = read_checks(clone), find_classes(clone)
+    names = [*checks, *classes]
+    chosen = select(names, options.shard, options.only)
+    repeated = matching(names, "REPEAT", options.repeat)
     results = Results(folder / commit[:8])
     try:
         results.folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
         sys.exit(f"RESULTS={folder}: {error.strerror}. Name a folder that you can write to.")
-    left = [name for name in chosen if not results.read(name).is_done]
+    for name in repeated:
+        results.require_run(name)
+    history = History(results)
+    history.keep_passes(names, Inputs(clone), keep)
+    left = [name for name in chosen if not history.read(name).is_done]
     print(f"Commit {commit[:8]}: {len(left)} of {len(chosen)} checks and classes are left to run.", flush=True)
     try:
         for name in left:
             if name in checks:
-                run_check(name, checks[name], clone, results)
-        if classes := [name for name in left if name not in checks]:
-            run_classes(classes, clone, results)
+                with results.timing("checks"):
+                    run_check(name, checks[name], clone, results)
+        if left_classes := [name for name in left if name in classes]:
+            with results.timing("classes"):
+                run_classes(left_classes, clone, results)
     except KeyboardInterrupt:
         print("Stopped. The same command continues from here.")
     finally:
-        page = results.write_page(names)
-    print(f"The whole commit: {results.counts(names)}. See {page}")
-    return all(results.read(name).is_done for name in chosen)
+        page = write_page(history, list(checks), classes)
+    print(f"The whole commit: {counts([history.read(name) for name in names])}. See {page}")
+    return all(history.read(name).is_done for name in chosen)
 
 
 def main() -> None:
@@ -160,9 +160,11 @@ def main() -> None:
     parser.add_argument("--commit", default="HEAD")
     parser.add_argument("--shard", default="1/1")
     parser.add_argument("--only", default="")
+    parser.add_argument("--keep", default="")
+    parser.add_argument("--repeat", default="")
     parser.add_argument("--results", type=Path, default=HOME)
     options = parser.parse_args()
-    commit = resolve(options.commit)
+    commit = resolve("COMMIT", options.commit)
     if git("status", "--porcelain"):
         print("Changes that are not committed are not verified.")
     for stop in (signal.SIGTERM, signal.SIGHUP):
@@ -175,7 +177,7 @@ def main() -> None:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             sys.exit("Another make verify runs on this machine. Wait for it, or stop it.")
-        sys.exit(0 if verify(commit, options.shard, options.only, options.results.expanduser().resolve()) else 1)
+        sys.exit(0 if verify(commit, options) else 1)
 
 
 if __name__ == "__main__":

@@ -9,11 +9,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** make verify, in a repository with two checks and two classes. */
 class VerifyTest {
     private static final Path PROGRAM = Path.of("dev/verify/verify.py").toAbsolutePath();
+    private static final String PRODUCT = "src/main/java/Product.java";
     private static final List<String> ALL = List.of("one", "two", "ATest", "BTest");
 
     private ScriptRunner scripts;
@@ -45,7 +47,7 @@ class VerifyTest {
     }
 
     @Test
-    void aPassCountsOnlyForItsCommit() throws Exception {
+    void aPassCountsUntilTheProductChanges() throws Exception {
         assertThat(verify("").code()).isZero();
         assertThat(ran()).isEqualTo(ALL);
         assertThat(page()).contains("is verified", "| ATest | passed | 1.5 | 3 |");
@@ -53,9 +55,144 @@ class VerifyTest {
         assertThat(verify("").code()).isZero();
         assertThat(ran()).isEmpty();
 
-        commit();
+        change(PRODUCT);
         verify("");
         assertThat(ran()).isEqualTo(ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            src/e2e/java/BTest.java     | /** Like BTest. */         | one BTest
+            src/e2e/java/BTest.java     | BTest.create()             | one ATest BTest
+            src/test/java/FuzzTest.java | nothing()                  | one fuzz
+            docs/a-page.md              | Path.of("docs/other.md")   | one
+            docs/a-page.md              | Path.of("docs/a-page.md")  | one ATest
+            docs/a-page.md              | list(Path.of("docs"))      | one ATest
+            docs/a-page.md              | read(name + ".md")         | one ATest
+            src/e2e/java/Unnamed.java   | nothing()                  | one fuzz ATest BTest
+            samples/README.md           | nothing()                  | one fuzz ATest BTest
+            """)
+    void aChangeRepeatsWhatCanReadTheFile(String file, String helper, String repeated) throws Exception {
+        scripts.script("project/dev/verify/checks.txt", "one make one\nfuzz make fuzz\n");
+        scripts.script("project/Makefile", "fuzz:\n\tmvn -Dtest=FuzzTest\nother:\n\tmvn -Dtest=BTest\n");
+        scripts.script("project/src/e2e/java/ATest.java", "Helper.call()");
+        scripts.script("project/src/e2e/java/Helper.java", helper);
+        commit();
+        runs("");
+
+        change(file);
+
+        assertThat(String.join(" ", runs(""))).isEqualTo(repeated);
+        assertThat(page()).contains("is verified");
+    }
+
+    @Test
+    void aJudgementLastsAlongCorrectionsAndStaysOnThePage() throws Exception {
+        String first = change(PRODUCT);
+        runs("");
+        String second = change(PRODUCT);
+        assertThat(runs("--keep=HEAD~ --repeat='A*'")).containsExactly("ATest");
+        assertThat(runs("--keep=HEAD~ --repeat='A*'")).isEmpty();
+        change(PRODUCT);
+        assertThat(runs("--keep=HEAD~ --repeat=one")).containsExactly("one");
+        change(PRODUCT);
+        assertThat(runs("--keep=" + first)).isEmpty();
+
+        change("README.md");
+
+        assertThat(runs("")).containsExactly("one", "two");
+        assertThat(page())
+                .contains("is partly verified: KEEP accepts 2 of 4")
+                .containsPattern("ATest . passed .*" + second + " .KEEP")
+                .containsPattern("BTest . passed .*" + first + " .KEEP");
+    }
+
+    @Test
+    void aJudgementDoesNotCoverTheChangesBeforeItsCommit() throws Exception {
+        runs("");
+        change(PRODUCT);
+        runs("--only=one");
+        change(PRODUCT);
+
+        assertThat(runs("--keep=HEAD~")).containsExactly("two", "ATest", "BTest");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"git checkout HEAD~ -- .", "git reset --soft HEAD~"})
+    void noPassHidesALaterFailureAfterARevertOrAnAmendment(String command) throws Exception {
+        String passed = change(PRODUCT);
+        runs("");
+        String failed = change(PRODUCT);
+        scripts.set("FAILS", "ATest");
+        runs("--keep=HEAD~ --only=ATest --repeat=ATest");
+        inProject(command);
+        change("README.md");
+        scripts.set("FAILS", "");
+
+        assertThat(runs("--keep=" + passed)).containsExactly("ATest");
+        assertThat(page()).contains("earlier failures: 1, on " + failed);
+    }
+
+    @Test
+    void aKeptPassEndsWhenItFailsOnItsOwnCommit() throws Exception {
+        String first = change(PRODUCT);
+        runs("");
+        commit();
+        assertThat(runs("")).isEmpty();
+        assertThat(page()).contains("4 of 4 results from other commits");
+
+        inProject("rm ../cache/verify/" + first + "/ATest.json");
+        scripts.set("FAILS", "ATest");
+        runs("--commit=" + first);
+
+        assertThat(runs("")).containsExactly("ATest");
+    }
+
+    @Test
+    void aRepetitionThatHasNotRunStaysDue() throws Exception {
+        runs("");
+        change(PRODUCT);
+        runs("--keep=HEAD~ --repeat=ATest --only=one");
+        assertThat(page()).contains("is not verified");
+        change(PRODUCT);
+
+        assertThat(runs("--keep=HEAD~2")).containsExactly("ATest");
+    }
+
+    @Test
+    void thePageAddsTheTimesOfAllRunsAndListsTheSlowestClasses() throws Exception {
+        scripts.set("STOPS", "BTest");
+        runs("");
+        scripts.set("STOPS", "");
+        runs("");
+        inProject("for file in ../cache/verify/*/*.seconds; do echo 60 >$file; done");
+        commit();
+        runs("");
+
+        assertThat(page()).containsSubsequence("| total | 2.0 | 2.0 | 4.0 |", "slowest", "| ATest | 1.5 | 3 |");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "README.md, classes/a lint/classes/a test-classes/a",
+        "src/test/resources/file, classes/a lint/classes/a",
+        "src/main/resources/file, ''",
+        "deploy/crds/file, ''",
+        "pom.xml, ''"
+    })
+    void theCloneKeepsOnlyTheClassesOfUnchangedSources(String file, String kept) throws Exception {
+        scripts.script("project/.gitignore", "/target/");
+        commit();
+        runs("--only=one");
+        for (String folder : List.of("classes", "lint/classes", "test-classes", "e2e")) {
+            scripts.script("cache/verify/checkout/target/" + folder + "/a", "");
+        }
+
+        change(file);
+        runs("--only=one");
+
+        Result found = inProject("find ../cache/verify/checkout -name a | sed 's:.*/target/::' | sort");
+        assertThat(String.join(" ", found.messages())).isEqualTo(kept);
     }
 
     @ParameterizedTest
@@ -126,6 +263,9 @@ class VerifyTest {
                 "--shard=5/5",
                 "--results=/dev/null",
                 "--only=CTest",
+                "--repeat=CTest",
+                "--keep=nothing",
+                "--keep=HEAD",
                 "--commit=nothing"
             })
     void aWrongChoiceIsNamedAndRunsNothing(String option) throws Exception {
@@ -142,6 +282,18 @@ class VerifyTest {
 
     private Result verify(String launcher, String options) throws Exception {
         return inProject("echo $$ >../pid; exec " + launcher + " python3 -B '" + PROGRAM + "' " + options);
+    }
+
+    private List<String> runs(String options) throws Exception {
+        assertThat(verify(options).output()).contains("The whole commit");
+        return ran();
+    }
+
+    /** Returns the new commit. */
+    private String change(String file) throws Exception {
+        inProject("mkdir -p $(dirname %1$s); echo changed >>%1$s".formatted(file));
+        commit();
+        return inProject("git rev-parse --short=8 HEAD").output().strip();
     }
 
     private void commit() throws Exception {
