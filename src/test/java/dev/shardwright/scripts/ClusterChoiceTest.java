@@ -2,6 +2,7 @@ package dev.shardwright.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,22 @@ class ClusterChoiceTest {
 
         assertThat(scripts.runWith("target-cluster", "DEV=%s; cluster_up %s".formatted(work, which))
                         .messages())
+                .containsExactly(loaded);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"elasticsearch, default", "'', pause"})
+    void theBenchmarkNamesImagesOnlyToLeaveElasticsearchOut(String argument, String loaded) throws Exception {
+        ScriptRunner scripts = new ScriptRunner(work)
+                .set("BENCH_KEEP", "1")
+                .set("PRELOAD", "of-the-caller")
+                .set("ELASTICSEARCH_VERSIONS", "9.0.1");
+        scripts.script("target-cluster.sh", """
+                choose_cluster() { CLUSTER=local; }
+                cluster_up() { echo "${PRELOAD:-default}"; exit; }""");
+        Path bench = Files.copy(Path.of("dev/bench"), work.resolve("bench"));
+
+        assertThat(scripts.run("/bin/bash", bench.toString(), "fresh", argument).messages())
                 .containsExactly(loaded);
     }
 }
