@@ -33,7 +33,7 @@ test-here: kube browser
 .PHONY: test-kubernetes
 test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
 	@$(MVN) test-compile
-	@. dev/versions && dev/test-kubernetes $$EARLIER_KUBERNETES $$KUBERNETES $$LATER_KUBERNETES
+	@. dev/versions && dev/test-kubernetes $(or $(API_SERVERS),$$EARLIER_KUBERNETES $$KUBERNETES $$LATER_KUBERNETES)
 
 .PHONY: lint
 lint: ## Runs shellcheck, ruff, mypy and actionlint, checks the format, and compiles with Error Prone, where any warning is an error
