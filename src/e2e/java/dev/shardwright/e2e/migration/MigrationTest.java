@@ -1,9 +1,10 @@
 package dev.shardwright.e2e.migration;
 
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
+import static dev.shardwright.e2e.migration.TunedIndices.createIndex;
+import static dev.shardwright.e2e.migration.TunedIndices.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.e2e.harness.Cluster;
@@ -16,10 +17,8 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
 import dev.shardwright.e2e.harness.IndexSeries;
 import dev.shardwright.e2e.harness.MovingWriter;
-import dev.shardwright.e2e.harness.OpenSearch;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.SharedFolder;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
@@ -32,7 +31,6 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Migrates indices from one cluster to another, and switches the application to the new cluster. */
@@ -43,62 +41,6 @@ import org.junit.jupiter.api.Test;
 class MigrationTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration QUICKLY = Duration.ofSeconds(30);
-
-    @Test
-    @Tag("full")
-    @DisplayName("migration: external to external over S3, renamed, cut over by an alias, and rolled back")
-    void betweenExternalClusters(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace sourceNamespace = namespaces.open("move-source");
-        TestNamespace targetNamespace = namespaces.open("move-target");
-        S3Server s3 = S3Server.deploy(sourceNamespace).bucket("moves");
-        OpenSearch source = OpenSearch.deploy(sourceNamespace, s3);
-        OpenSearch target = OpenSearch.deploy(targetNamespace, s3);
-        Elastic from = source.api();
-        Elastic to = target.api();
-        IndexSeries series = new IndexSeries("orders").install(from);
-        createIndex(from, "orders", 5_000);
-        createIndex(from, "people", 3_000);
-        Resources resources = new Resources(sourceNamespace);
-        String spec = """
-                source: {external: {url: "%s", flavor: OpenSearch}}
-                target: {external: {url: "%s", flavor: OpenSearch}}
-                repository: {s3: {bucket: moves, basePath: move}}
-                rename: {pattern: (.+), replacement: moved-$1}
-                cutover:
-                  move: %s
-                  aliases: [{alias: orders, index: moved-orders}]
-                """;
-
-        resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "Wait"));
-        resources.await(Migration.class, "move", "Copied", "True", "Verified", SOON);
-        assertThat(status(resources, "move").documents()).isEqualTo(8_000);
-        assertThat(to.get("/_snapshot/move").at("/move/settings/readonly").asText())
-                .isEqualTo("true");
-        assertThat(settings(to, "moved-orders")).isEqualTo("0 7s");
-        from.send("PUT", "/orders/_doc/late", "{\"late\":true}");
-        operator.killAndAwaitNext();
-
-        resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "Proceed"));
-        resources.await(Migration.class, "move", "Succeeded", "True", "Switched", SOON);
-        assertThat(status(resources, "move").documents()).isEqualTo(8_001);
-        assertThat(to.count("orders")).as("documents counted through the alias").isEqualTo(5_001);
-        assertThat(settings(to, "moved-orders")).isEqualTo("0 7s");
-        assertThat(from.refusal("PUT", "/orders/_doc/later", "{}")).contains("cluster_block_exception");
-        series.assertWorks(to, "orders");
-
-        resources.apply("Migration", "move", spec.formatted(source.url(), target.url(), "RollBack"));
-        resources.await(Migration.class, "move", "Succeeded", "False", "RolledBack", SOON);
-        Waiting.until(
-                "ended",
-                QUICKLY,
-                () -> status(resources, "move").toString(),
-                () -> status(resources, "move").phase() == MigrationStatus.Phase.Ended);
-        from.send("PUT", "/orders/_doc/later", "{}");
-        assertThat(to.get("/_alias").findValues("orders")).isEmpty();
-        assertThat(status(resources, "move").blockedIndices()).isEmpty();
-        resources.delete(Migration.class, "move", QUICKLY);
-    }
 
     @Test
     @DisplayName("migration: Elasticsearch 7.17 to 8.19 over a shared folder with a live writer, switched by a Service:"
@@ -172,11 +114,6 @@ class MigrationTest {
         assertThat(namespace.externalName("search")).as("the Service stays").startsWith("new-http");
     }
 
-    private static void createIndex(Elastic api, String index, int documents) {
-        api.send("PUT", "/" + index, "{\"settings\":{\"number_of_replicas\":0,\"refresh_interval\":\"7s\"}}");
-        api.index(index, documents);
-    }
-
     /** A Secret for access to the cluster: the credentials, the only URL that they are valid for, and the CA. */
     private static Secret login(TestNamespace namespace, String cluster) {
         Secret secret = secret(namespace, Names.elasticUser(cluster));
@@ -206,12 +143,5 @@ class MigrationTest {
 
     private static MigrationStatus status(Resources resources, String name) {
         return resources.get(Migration.class, name).getStatus();
-    }
-
-    private static String settings(Elastic api, String index) {
-        JsonNode settings =
-                api.get("/" + index + "/_settings").path(index).path("settings").path("index");
-        return settings.path("number_of_replicas").asText() + " "
-                + settings.path("refresh_interval").asText("null");
     }
 }

@@ -17,7 +17,6 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,8 +41,7 @@ class PreparedTargetTest {
     private Elastic to;
     private IndexSeries series;
 
-    @BeforeEach
-    void startClusters(TestNamespaces namespaces, Operator operator) {
+    private void startClusters(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         namespace = namespaces.open("prepared");
         resources = new Resources(namespace);
@@ -72,7 +70,8 @@ class PreparedTargetTest {
 
     @Test
     @DisplayName("migration: a template that differs and a filter without a node are named before any block")
-    void whatDiffersIsNamed() {
+    void whatDiffersIsNamed(TestNamespaces namespaces, Operator operator) {
+        startClusters(namespaces, operator);
         from.send("PUT", "/app-1", "{\"settings\": {\"index.routing.allocation.require.box\": \"hot\"}}");
         from.index("app-1", 100);
         to.send("PUT", "/_component_template/app", "{\"template\": {\"settings\": {\"refresh_interval\": \"9s\"}}}");
@@ -96,8 +95,9 @@ class PreparedTargetTest {
 
     @Test
     @DisplayName("migration: ILM rolls the copy over after the switch, and not before")
-    void policiesStartAfterTheSwitch() {
+    void policiesStartAfterTheSwitch(TestNamespaces namespaces, Operator operator) {
         OfficialImage.requireFor("ILM");
+        startClusters(namespaces, operator);
         from.send("POST", "/_ilm/stop", null);
         to.send("PUT", "/_cluster/settings", "{\"persistent\": {\"indices.lifecycle.poll_interval\": \"1s\"}}");
         from.send("PUT", "/_ilm/policy/app", """
