@@ -34,49 +34,69 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** Follows docs/disaster-recovery.md after a namespace was deleted. The bucket is in another namespace. */
+/**
+ * Follows docs/disaster-recovery.md after a namespace was deleted. The bucket is in another namespace. Each test deletes
+ * the namespace, and brings back the same original in another way. Only the first one still has its volumes.
+ */
 @EndToEnd
 @Tag("full")
 @Order(EndToEnd.LONGEST)
-@Execution(ExecutionMode.CONCURRENT)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @DisplayName("Disaster recovery")
 class DisasterRecoveryTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single");
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String ORDERS = "orders";
-    private static final int IN_SNAPSHOT = 300;
+    private static final int IN_OLD_SNAPSHOT = 300;
     private static final int LATER = 500;
     private static final String KEYS = "s3-keys";
     private static final String OVERWRITE = "snapshotRef: {name: old}\nconflict: Overwrite\n";
 
-    private S3Server s3;
-    private TestNamespace namespace;
-    private Resources resources;
-    private Permissions permissions;
-    private Cluster cluster;
+    private static S3Server s3;
+    private static TestNamespace namespace;
+    private static Resources resources;
+    private static Permissions permissions;
+    private static Cluster cluster;
+    private static String originalUuid;
+    private static String oldSnapshot;
+    private static NamespaceBackup forNewClaims;
+    private static NamespaceBackup forEmptyVolumes;
 
-    @BeforeEach
-    void ready(TestNamespaces namespaces, Operator operator) {
+    @BeforeAll
+    static void original(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         namespace = namespaces.open("recovery");
         resources = new Resources(namespace);
         permissions = new Permissions(operator, namespace);
         cluster = namespace.cluster(SINGLE.name());
+        s3 = S3Server.minio(namespaces.open("bucket")).bucket("backups");
+        applyCluster();
+        Elastic elastic = cluster.awaitGreen().elastic();
+        originalUuid = cluster.uuid();
+        elastic.send("PUT", "/" + ORDERS, "{\"settings\": {\"number_of_replicas\": 0}}");
+        elastic.index(ORDERS, IN_OLD_SNAPSHOT);
+        applySnapshot("old");
+        oldSnapshot = awaitSnapshot("old");
+        forNewClaims = NamespaceBackup.of(namespace);
+        forEmptyVolumes = NamespaceBackup.of(namespace);
+        elastic.index(ORDERS, LATER);
+        applySnapshot("later");
+        awaitSnapshot("later");
     }
 
     @Test
+    @Order(1)
     @DisplayName("Disaster recovery with volumes: 0 documents lost, a finished Restore does not run again, a Snapshot"
             + " finds its snapshot, the schedule goes on")
-    void withVolumes(TestNamespaces namespaces, Figures figures) {
-        String snapshot = startWithSnapshot(namespaces);
+    void withVolumes(Figures figures) {
         applySchedule();
         resources.apply("Restore", "rollback", OVERWRITE);
         resources.await(Restore.class, "rollback", "Succeeded", "True", "Verified", SOON);
@@ -92,7 +112,7 @@ class DisasterRecoveryTest {
             adoptAndAwaitGreen();
 
             resources.await(Restore.class, "rollback", "Succeeded", "True", "AlreadyRestored", SOON);
-            assertFindsItsSnapshot(snapshot);
+            assertOldSnapshotIsFound();
             resources.delete(Restore.class, "rollback", SOON);
             resources.apply("Restore", "rollback", OVERWRITE);
             resources.await(Restore.class, "rollback", "Succeeded", "True", "AlreadyRestored", SOON);
@@ -104,88 +124,74 @@ class DisasterRecoveryTest {
     }
 
     @Test
+    @Order(2)
     @DisplayName("Disaster recovery without volumes: a new cluster forms, and an old Snapshot is restored and verified")
-    void withoutVolumes(TestNamespaces namespaces) {
-        String snapshot = startWithSnapshot(namespaces);
-
-        NamespaceBackup.of(namespace)
-                .putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
+    void withoutVolumes() {
+        forNewClaims.putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
         adoptAndAwaitGreen();
         resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
-        assertFindsItsSnapshot(snapshot);
+        assertOldSnapshotIsFound();
         resources.apply("Restore", "recovery", "snapshotRef: {name: old}\n");
 
         resources.await(Restore.class, "recovery", "Succeeded", "True", "Verified", SOON);
-        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
+        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_OLD_SNAPSHOT);
     }
 
     @Test
+    @Order(3)
     @DisplayName("Disaster recovery from Git and the bucket: the last snapshot is restored, a Snapshot finds its"
             + " snapshot, the schedule goes on")
-    void fromGitAndBucket(TestNamespaces namespaces) {
-        String snapshot = startWithSnapshot(namespaces);
-
-        String lost = cluster.uuid();
+    void fromGitAndBucket() {
         namespace.recreate();
         applyCluster();
         resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", Cluster.FORMATION);
         assertThat(resources
                         .await(ElasticCluster.class, cluster.name(), "Stalled", "False", "ActionRecommended", SOON)
                         .getMessage())
-                .contains("1 snapshot of another cluster", "a restore comes first");
+                .contains("snapshots of another cluster (" + originalUuid, "a restore comes first");
         resources.apply("Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\n");
         resources.await(Restore.class, "recovery", "Succeeded", "True", "Verified", SOON);
-        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(IN_SNAPSHOT);
+        assertThat(cluster.elastic().count(ORDERS)).isEqualTo(LATER);
 
         patchRepository("{\"readOnly\": true}");
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
-        applySnapshot();
-        assertFindsItsSnapshot(snapshot);
-        patchRepository("{\"readOnly\": false, \"succeeds\": \"" + lost + "\"}");
+        applySnapshot("old");
+        assertOldSnapshotIsFound();
+        patchRepository("{\"readOnly\": false, \"succeeds\": \"" + originalUuid + "\"}");
+        Instant succeeded = Instant.now();
         applySchedule();
-        awaitScheduledSnapshotAfter(Instant.EPOCH);
+        awaitScheduledSnapshotAfter(succeeded);
     }
 
     @Test
+    @Order(4)
     @DisplayName("Disaster recovery with claims whose volumes are empty: no second cluster forms, and Stalled says why")
     void emptyVolumes() {
-        String uuid = namespace.apply(SINGLE).awaitGreen().uuid();
-
-        NamespaceBackup.of(namespace).putBackWithEmptyVolumes();
+        forEmptyVolumes.putBackWithEmptyVolumes();
         allowAdoption("\"true\"");
 
         Condition stalled = resources.await(
                 ElasticCluster.class, cluster.name(), "Stalled", "True", "CannotElectMaster", Duration.ofMinutes(10));
         assertThat(stalled.getMessage()).contains("data-single-node-0").containsIgnoringCase("empty");
         assertThat(cluster.is("Ready")).isFalse();
-        assertThat(cluster.uuid()).isEqualTo(uuid);
+        assertThat(cluster.uuid()).isEqualTo(originalUuid);
     }
 
-    /** Starts the cluster and takes the Snapshot "old". Returns its name in the repository. */
-    private String startWithSnapshot(TestNamespaces namespaces) {
-        s3 = S3Server.deploy(namespaces.open("bucket")).bucket("backups");
-        applyCluster();
-        Elastic elastic = cluster.awaitGreen().elastic();
-        elastic.send("PUT", "/" + ORDERS, "{\"settings\": {\"number_of_replicas\": 0}}");
-        elastic.index(ORDERS, IN_SNAPSHOT);
-        applySnapshot();
-        return awaitSnapshot();
-    }
-
-    private void applyCluster() {
+    private static void applyCluster() {
         namespace.apply(s3.keys().credentials(KEYS));
         resources.apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
                 s3:
                   bucket: backups
                   endpoint: %s
+                  region: us-east-1
                   pathStyleAccess: true
                   credentials: {type: Static, secretName: %s}
                 """.formatted(s3.endpoint(), KEYS));
         namespace.apply(SINGLE);
     }
 
-    private void patchRepository(String spec) {
+    private static void patchRepository(String spec) {
         namespace
                 .client()
                 .resources(SnapshotRepository.class)
@@ -194,29 +200,30 @@ class DisasterRecoveryTest {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
     }
 
-    private void applySnapshot() {
-        resources.apply("Snapshot", "old", "repositoryRef: {name: backups}\nindices: [orders]\n");
+    private static void applySnapshot(String name) {
+        resources.apply("Snapshot", name, "repositoryRef: {name: backups}\nindices: [orders]\n");
     }
 
-    private String awaitSnapshot() {
-        resources.await(Snapshot.class, "old", "Succeeded", "True", "Completed", SOON);
-        return resources.get(Snapshot.class, "old").getStatus().snapshot();
+    /** Returns its name in the repository. */
+    private static String awaitSnapshot(String name) {
+        resources.await(Snapshot.class, name, "Succeeded", "True", "Completed", SOON);
+        return resources.get(Snapshot.class, name).getStatus().snapshot();
     }
 
-    private void assertFindsItsSnapshot(String snapshot) {
-        assertThat(awaitSnapshot()).isEqualTo(snapshot);
+    private static void assertOldSnapshotIsFound() {
+        assertThat(awaitSnapshot("old")).isEqualTo(oldSnapshot);
         assertThat(cluster.elastic().get("/_snapshot/backups/old*").findValuesAsText("snapshot"))
-                .containsExactly(snapshot);
+                .containsExactly(oldSnapshot);
     }
 
-    private void applySchedule() {
+    private static void applySchedule() {
         resources.apply("SnapshotSchedule", "often", """
                 schedule: "* * * * *"
                 template: {spec: {repositoryRef: {name: backups}, indices: [orders]}}
                 """);
     }
 
-    private void awaitScheduledSnapshotAfter(Instant time) {
+    private static void awaitScheduledSnapshotAfter(Instant time) {
         Waiting.until(
                 "a scheduled snapshot",
                 SOON,
@@ -228,14 +235,14 @@ class DisasterRecoveryTest {
                         .isPresent());
     }
 
-    private void adoptAndAwaitGreen() {
+    private static void adoptAndAwaitGreen() {
         allowAdoption("\"true\"");
         cluster.awaitGreen();
         allowAdoption("null");
         cluster.awaitSettled(A_FEW_NODES);
     }
 
-    private void allowAdoption(String json) {
+    private static void allowAdoption(String json) {
         permissions.grant("adopt-orphans");
         cluster.resource()
                 .patch(
