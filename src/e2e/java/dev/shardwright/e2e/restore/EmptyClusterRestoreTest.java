@@ -37,23 +37,38 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EmptyClusterRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String BY_RESOURCE = "snapshotRef: {name: all}\n";
+    private static final String WITHOUT_RESOURCE = "snapshot: _latest\nverification: None\n";
 
     private Resources resources;
+    private ClusterManifest single;
     private Cluster old;
+    private String target = "new";
     private Elastic from;
     private Elastic to;
 
-    @ParameterizedTest(name = "Restore into an empty cluster: a cluster in use, with its Snapshot resource: {0}")
-    @ValueSource(booleans = {true, false})
-    void wholeCluster(boolean withResource, TestNamespaces namespaces, Operator operator) {
+    @Test
+    @DisplayName("Restore into an empty cluster: a cluster in use, with and without its Snapshot resource")
+    void wholeCluster(TestNamespaces namespaces, Operator operator) {
         startClusters(namespaces, operator);
         ClusterInUse.fill(old);
         from.send("PUT", "/" + LOCKED + "/_settings", "{\"index.blocks.metadata\": false}");
         from.index("orders", 30);
+        String state = "includeGlobalState: true\nfeatureStates: [security, geoip]";
 
-        restore(snapshot(withResource) + "includeGlobalState: true\nfeatureStates: [security, geoip]");
+        restore(snapshot(true) + state);
+        awaitSuccess(true);
+        assertHasClusterInUse();
 
-        awaitSuccess(withResource);
+        resources.delete(Restore.class, "all", SOON);
+        resources.delete(Snapshot.class, "all", SOON);
+        target = "second";
+        to = old.namespace().apply(single.named(target)).awaitGreen().elastic();
+        restore(WITHOUT_RESOURCE + state);
+        awaitSuccess(false);
+        assertHasClusterInUse();
+    }
+
+    private void assertHasClusterInUse() {
         assertThat(to.count("orders")).isEqualTo(30);
         assertThat(to.count(STREAM)).isEqualTo(2 * DOCUMENTS);
         assertThat(to.get("/_data_stream/" + STREAM).findValuesAsText("index_name"))
@@ -152,11 +167,11 @@ class EmptyClusterRestoreTest {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("into-empty");
         resources = new Resources(namespace);
-        ClusterManifest single = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
+        single = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
         String location = "fs: {location: " + SharedFolder.PATH + "/all}\n";
         resources.apply("SnapshotRepository", "backups", location + "clusterRef: {name: old}");
         old = namespace.apply(single.named("old"));
-        Cluster empty = namespace.apply(single.named("new"));
+        Cluster empty = namespace.apply(single.named(target));
         from = old.awaitGreen().elastic();
         to = empty.awaitGreen().elastic();
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
@@ -166,19 +181,20 @@ class EmptyClusterRestoreTest {
     private String snapshot(boolean withResource) {
         resources.apply("Snapshot", "all", "repositoryRef: {name: backups}");
         resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
-        resources.apply(
-                "SnapshotRepository",
-                "of-old",
-                "fs: {location: " + SharedFolder.PATH + "/all}\nclusterRef: {name: new}\nreadOnly: true");
         if (withResource) {
             return BY_RESOURCE;
         }
         resources.delete(Snapshot.class, "all", SOON);
-        return "snapshot: _latest\nverification: None\n";
+        return WITHOUT_RESOURCE;
     }
 
     private void restore(String spec) {
-        resources.apply("Restore", "all", "repositoryRef: {name: of-old}\n" + spec);
+        resources.apply("SnapshotRepository", target, """
+                clusterRef: {name: %s}
+                fs: {location: %s/all}
+                readOnly: true
+                """.formatted(target, SharedFolder.PATH));
+        resources.apply("Restore", "all", "repositoryRef: {name: " + target + "}\n" + spec);
     }
 
     /** The documents of system indices cannot be counted. */

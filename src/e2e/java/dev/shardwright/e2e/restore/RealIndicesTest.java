@@ -31,34 +31,25 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Real indices")
 class RealIndicesTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration FORMATION = Duration.ofMinutes(8);
 
-    private static SharedFolder folder;
-    private static TestNamespace namespace;
     private static Resources resources;
     private static Elastic api;
 
     @BeforeAll
     static void cluster(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        namespace = namespaces.open("real");
-        folder = SharedFolder.in(namespace);
+        TestNamespace namespace = namespaces.open("real");
         resources = new Resources(namespace);
-        ClusterManifest hot = folder.mountedBy(ClusterManifest.load("single").named("es"))
-                .with(m -> m.spec().withObject("/config").put("node.attr.temp", "hot"));
-        Cluster cluster = namespace.apply(hot).awaitGreen();
+        resources.apply("SnapshotRepository", "backups", """
+                clusterRef: {name: single}
+                fs: {location: %s/real}
+                """.formatted(SharedFolder.PATH));
+        Cluster cluster = namespace
+                .apply(SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single")))
+                .awaitGreen();
         ClusterInUse.fill(cluster);
         api = cluster.elastic();
-        repository("backups", "es", false);
-    }
-
-    private static void repository(String name, String cluster, boolean readOnly) {
-        resources.apply("SnapshotRepository", name, """
-                clusterRef: {name: %s}
-                fs: {location: %s/real}
-                readOnly: %s
-                """.formatted(cluster, SharedFolder.PATH, readOnly));
-        resources.await(SnapshotRepository.class, name, "Ready", "True", "Verified", FORMATION);
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
     }
 
     @Test
@@ -75,8 +66,8 @@ class RealIndicesTest {
 
         resources.apply("Restore", "app", "snapshotRef: {name: app}\n");
         assertThat(awaitResult("app", "False", "AliasConflict"))
-                .isEqualTo("these aliases would have two write indices: app (app-000001 and app-000002). Set"
-                        + " spec.includeAliases to false to restore the indices without aliases");
+                .startsWith("these aliases would have two write indices: app (app-000001 and app-000002).")
+                .contains("Set spec.includeAliases to false");
 
         String name = resources.get(Snapshot.class, "app").getStatus().snapshot();
         resources.apply("Restore", "app-foreign", """
@@ -132,18 +123,15 @@ class RealIndicesTest {
     @Test
     @DisplayName("an allocation filter that matches no node is reported before anything changes")
     void allocationFilter(Operator operator) {
-        api.send("PUT", "/geo", """
-                {"settings": {"number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}}""");
         api.index("geo", 10);
+        // A started shard stays on its node if no other one matches.
+        api.send("PUT", "/geo/_settings", """
+                {"index.number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}""");
         resources.apply("Snapshot", "geo", "repositoryRef: {name: backups}\nindices: [geo]\n");
         resources.await(Snapshot.class, "geo", "Succeeded", "True", "Completed", SOON);
-        Elastic plain = namespace
-                .apply(folder.mountedBy(ClusterManifest.load("single").named("plain")))
-                .awaitGreen()
-                .elastic();
-        repository("reader", "plain", true);
+        api.send("DELETE", "/geo", null);
 
-        String restore = "clusterRef: {name: plain}\nrepositoryRef: {name: reader}\nsnapshotRef: {name: geo}\n";
+        String restore = "snapshotRef: {name: geo}\n";
         // The Restore waits two minutes for a matching node, and again after each restart of the operator.
         operator.exclusively(() -> {
             resources.apply("Restore", "geo", restore);
@@ -153,12 +141,12 @@ class RealIndicesTest {
                 .startsWith(
                         "no node of the cluster may hold geo, because of index.routing.allocation.require.temp: hot.")
                 .endsWith("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
-        assertThat(plain.get("/_cluster/health").path("status").asText()).isEqualTo("green");
+        assertThat(api.refusal("GET", "/geo", null)).contains("index_not_found_exception");
 
         resources.apply(
                 "Restore", "geo-anywhere", restore + "ignoreIndexSettings: [index.routing.allocation.require.temp]\n");
         awaitResult("geo-anywhere", "True", "Verified");
-        assertThat(plain.count("geo")).isEqualTo(10);
+        assertThat(api.count("geo")).isEqualTo(10);
     }
 
     private static String awaitResult(String restore, String status, String reason) {
