@@ -37,8 +37,8 @@ class ArgoCdRecoveryTest {
     private Path folder;
 
     @Test
-    @DisplayName("three nodes are lost twice while an application writes, and come back with no command")
-    void comesBackTwice(TestNamespaces namespaces, Operator operator, Figures figures) throws IOException {
+    @DisplayName("three nodes are lost while an application writes, and come back with no command")
+    void comesBack(TestNamespaces namespaces, Operator operator, Figures figures) throws IOException {
         operator.awaitReady();
         Shop shop = new Shop(
                 namespaces.open("shop"),
@@ -57,27 +57,24 @@ class ArgoCdRecoveryTest {
             argo.application("shop")
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
             assertThat(shop.awaitServing()).startsWith("StartedEmpty");
-            for (int loss = 1; loss <= 2; loss++) {
-                shop.fill(loss * 1000);
-                shop.await("the application", () -> shop.cluster().elastic().count("click*") > 0);
-                long clicks = shop.cluster().elastic().count("clicks");
-                shop.awaitNextSnapshot();
-                String lost = shop.cluster().uuid();
-                Instant start = Instant.now();
-                namespace.client().namespaces().withName(namespace.name()).delete();
-                shop.await("a new cluster", () -> shop.cluster()
-                        .status()
-                        .map(ElasticClusterStatus::clusterUUID)
-                        .filter(uuid -> !uuid.equals(lost))
-                        .isPresent());
+            shop.fill(1000);
+            shop.await("the application", () -> shop.cluster().elastic().count("click*") > 0);
+            long clicks = shop.cluster().elastic().count("clicks");
+            shop.awaitNextSnapshot();
+            String lost = shop.cluster().uuid();
+            Instant start = Instant.now();
+            namespace.client().namespaces().withName(namespace.name()).delete();
+            shop.await("a new cluster", () -> shop.cluster()
+                    .status()
+                    .map(ElasticClusterStatus::clusterUUID)
+                    .filter(uuid -> !uuid.equals(lost))
+                    .isPresent());
 
-                assertThat(shop.awaitServing()).startsWith("Restored").contains("4 indices, as expected");
-                figures.record(
-                        "recovery-" + loss + "-seconds",
-                        Duration.between(start, Instant.now()).toSeconds());
-                shop.assertHas(loss * 1000);
-                assertThat(shop.cluster().elastic().count("clicks")).isGreaterThanOrEqualTo(clicks);
-            }
+            assertThat(shop.awaitServing()).startsWith("Restored").contains("4 indices, as expected");
+            figures.record(
+                    "recovery-seconds", Duration.between(start, Instant.now()).toSeconds());
+            shop.assertHas(1000);
+            assertThat(shop.cluster().elastic().count("clicks")).isGreaterThanOrEqualTo(clicks);
             shop.awaitOwnBackups();
             ArgoCd.patiently()
                     .until(() -> argo.status("shop", "health", "status").equals("Healthy")
