@@ -1,17 +1,21 @@
 package dev.shardwright.e2e.takeover;
 
+import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Figures;
-import dev.shardwright.e2e.harness.RollingRestart;
+import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.Source;
 import dev.shardwright.e2e.harness.SourceCluster;
 import dev.shardwright.e2e.harness.TakeoverProcess;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +28,7 @@ class ElasticChartTakeoverTest {
 
     @Test
     @DisplayName(
-            "all nodes move while an application works, built-in users keep their passwords, and the nodes restart afterwards")
+            "all nodes move while an application works, built-in users keep their passwords, and a node starts without the old objects")
     void movesWhileAvailable(TestNamespaces namespaces, Figures figures) {
         TestNamespace namespace = namespaces.open("from-chart");
         try (SourceCluster old = SourceCluster.start(namespace, Source.ELASTIC_CHART)) {
@@ -53,11 +57,24 @@ class ElasticChartTakeoverTest {
             old.assertLoginStays();
 
             figures.record("takeover-seconds", moved.seconds());
-            figures.record("restart-after-takeover-seconds", RollingRestart.seconds(cluster));
+            replaceOnePod(cluster);
             try (Elastic api = old.elastic()) {
                 before.assertUnchanged(api);
             }
             before.application().assertAlwaysServed();
         }
+    }
+
+    private static void replaceOnePod(Cluster cluster) {
+        Map<String, String> before = cluster.awaitSettled(A_FEW_NODES).incarnations();
+        String pod = Pods.name(cluster.pods().getFirst());
+        cluster.deletePod(pod);
+        Waiting.until(
+                "a new pod " + pod,
+                A_FEW_NODES,
+                cluster::progress,
+                () -> !cluster.incarnations().containsValue(before.get(pod))
+                        && cluster.pod(pod).filter(Readiness::isPodReady).isPresent());
+        cluster.awaitSettled(A_FEW_NODES);
     }
 }
