@@ -57,20 +57,20 @@ class CombinationsTest {
         } else {
             shop.apply();
         }
-        shop.useEachKind();
 
         if (row.has(Situation.PAUSED)) {
+            shop.useEachKindWithoutDrill();
             pause(cluster, manifest);
-            shop.useEachKind();
         }
         if (row.has(Situation.HIBERNATED)) {
+            shop.useEachKindWithoutDrill();
             hibernateAndStart(cluster, manifest, shop);
-            shop.useEachKind();
         }
         if (row.has(Situation.KEPT_VOLUMES)) {
+            shop.useEachKindWithoutDrill();
             deleteAndApply(cluster, manifest, shop);
-            shop.useEachKind();
         }
+        shop.useEachKind();
     }
 
     /** A paused cluster gets no new logins and roles, so a new resource may have to wait. */

@@ -6,7 +6,6 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** The resources of an application. Each round gives each kind new work, so an earlier status cannot pass for it. */
@@ -73,7 +71,17 @@ final class Shop {
         applyLifecycle();
     }
 
+    /** The last round. */
     void useEachKind() {
+        useEachKind(this::backUpAndDrill);
+    }
+
+    /** A round before a change of the cluster. Its drill would start a node, and meet no further situation. */
+    void useEachKindWithoutDrill() {
+        useEachKind(this::backUp);
+    }
+
+    private void useEachKind(Runnable useSchedule) {
         round++;
         for (Use use : row.uses()) {
             Runnable step =
@@ -81,7 +89,7 @@ final class Shop {
                         case CLUSTER_CONTENT -> this::declareIndex;
                         case ELASTIC_USER -> this::write;
                         case KIBANA -> kibana::awaitReady;
-                        case SCHEDULE_WITH_DRILL -> this::backUpAndDrill;
+                        case SCHEDULE_WITH_DRILL -> useSchedule;
                         case RESTORE -> this::restore;
                         case INDEX_LIFECYCLE -> this::deleteOldIndex;
                     };
@@ -124,7 +132,7 @@ final class Shop {
         written = Instant.now();
     }
 
-    private void backUpAndDrill() {
+    private void backUp() {
         resources.await(SnapshotRepository.class, NAME, "Ready", "True", "Verified", SOON);
         await(SnapshotSchedule.class, "a snapshot of this round", () -> {
             Snapshot last =
@@ -132,8 +140,10 @@ final class Shop {
             return Instant.parse(last.getStatus().startedAt()).isAfter(written);
         });
         resources.await(SnapshotSchedule.class, NAME, "Protected", "True", "LastRunSucceeded", SOON);
+    }
 
-        Optional<ScheduledRun> earlier = Optional.ofNullable(schedule().lastProof());
+    private void backUpAndDrill() {
+        backUp();
         applySchedule(
                 """
                 drill:
@@ -141,10 +151,7 @@ final class Shop {
                   indices: [shop-%d]
                   throwAwayCluster: {resources: %s, storage: {size: 1Gi}}
                 """.formatted(round, ClusterManifest.load("single").pool("node").get("resources")));
-        await(
-                SnapshotSchedule.class,
-                "a successful drill",
-                () -> !earlier.equals(Optional.ofNullable(schedule().lastProof())));
+        await(SnapshotSchedule.class, "a successful drill", () -> schedule().lastProof() != null);
         applySchedule("");
         assertThat(schedule().lastProof().message()).contains(CREDENTIALS.size() + " documents in 1 ind");
     }
