@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
@@ -47,7 +48,7 @@ class AutomaticRecoveryTest {
         shop.minio().stop();
         shop.namespace().apply(shop.git(false));
         shop.namespace().apply(shop.application());
-        shop.await("the failed read", () -> shop.recovery().matches(".*has not been read yet: (?!Cluster|Checking).*"));
+        shop.await("the failed read", () -> shop.recovery().contains(SnapshotReason.Unreachable.name()));
         assertThat(shop.cluster().endpoints()).isEmpty();
         assertThat(shop.cluster().is("Ready")).isFalse();
         operator.killAndAwaitNext();
