@@ -145,10 +145,11 @@ class DisasterRecoveryTest {
         namespace.recreate();
         applyCluster();
         resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", Cluster.FORMATION);
+        cluster.awaitStalledMessage("a restore comes first", SOON);
         assertThat(resources
                         .await(ElasticCluster.class, cluster.name(), "Stalled", "False", "ActionRecommended", SOON)
                         .getMessage())
-                .contains("snapshots of another cluster (" + originalUuid, "a restore comes first");
+                .contains("snapshots of another cluster (" + originalUuid);
         resources.apply("Restore", "recovery", "repositoryRef: {name: backups}\nsnapshot: _latest\n");
         resources.await(Restore.class, "recovery", "Succeeded", "True", "Verified", SOON);
         assertThat(cluster.elastic().count(ORDERS)).isEqualTo(LATER);
