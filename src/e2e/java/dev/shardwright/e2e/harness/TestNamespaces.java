@@ -21,6 +21,11 @@ public final class TestNamespaces implements AutoCloseable {
         return keep(create.apply(prefix));
     }
 
+    /** Creates a namespace for other programs, such as a storage server. An {@link OwnOperator} does not watch it. */
+    public TestNamespace openForOthers(String prefix) {
+        return keep(TestNamespace.create(client, prefix));
+    }
+
     /** Creates a namespace for a cluster of this source. A real ECK manages only the one that it was started for. */
     public TestNamespace openFor(Source source, String prefix) {
         if (source == Source.ECK && !SourceOwner.ECK_NAMESPACE.isEmpty()) {

@@ -10,6 +10,7 @@ import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import java.time.Duration;
@@ -20,13 +21,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The namespace is deleted with its volumes, and the same manifests are applied again. */
 @EndToEnd
 @Tag("full")
 @Order(EndToEnd.LONGEST)
-@Isolated("kills the operator")
+@OwnOperator
 @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
 @DisplayName("Automatic recovery")
 class AutomaticRecoveryTest {
@@ -36,7 +36,7 @@ class AutomaticRecoveryTest {
         operator.awaitReady();
         Shop shop = new Shop(
                 namespaces.open("shop"),
-                S3Server.minio(namespaces.open("bucket")).bucket("backups"),
+                S3Server.minio(namespaces.openForOthers("bucket")).bucket("backups"),
                 1);
         shop.namespace().apply(shop.git(false));
         shop.namespace().apply(shop.application());
