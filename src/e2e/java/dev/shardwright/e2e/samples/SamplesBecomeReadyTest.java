@@ -31,6 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("Samples")
 class SamplesBecomeReadyTest {
     private static final Path SAMPLES = Path.of("samples");
+    private static final String STORAGE = "\n  s3:\n";
+
+    /** Without an endpoint, the nodes would ask AWS for the bucket that a sample names. */
+    private static final String CLOSED_PORT = "http://127.0.0.1:9";
 
     /** Runs in parallel, because the tests spend half of their time waiting. */
     @Execution(ExecutionMode.CONCURRENT)
@@ -44,7 +48,7 @@ class SamplesBecomeReadyTest {
             applyWithOwnBucket(Samples.read(backups.toString()), namespace);
         }
         // A user who has tried the sample has its namespace, which the test must not change or delete.
-        List<HasMetadata> items = namespace.apply(Samples.read(file).replace("search-restricted", namespace.name()));
+        List<HasMetadata> items = namespace.apply(withEndpoint(Samples.read(file), CLOSED_PORT).replace("search-restricted", namespace.name()));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))
@@ -60,11 +64,13 @@ class SamplesBecomeReadyTest {
     /** A cluster with restoreFrom serves only after it has read its repository. */
     private static void applyWithOwnBucket(String backups, TestNamespace namespace) {
         S3Server server = S3Server.deploy(namespace).bucket("my-backups");
-        String storage = "\n  s3:\n";
-        assertThat(backups).contains(storage);
+        assertThat(backups).contains(STORAGE);
         namespace.apply(server.keys().credentials("backup-keys"));
-        namespace.apply(backups.replace(
-                storage, storage + "    endpoint: " + server.endpoint() + "\n    pathStyleAccess: true\n"));
+        namespace.apply(withEndpoint(backups, server.endpoint()));
+    }
+
+    private static String withEndpoint(String sample, String endpoint) {
+        return sample.replace(STORAGE, STORAGE + "    endpoint: " + endpoint + "\n    pathStyleAccess: true\n");
     }
 
     static Stream<String> files() throws IOException {
