@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Monitors a cluster during a change: writes documents continuously and reads the cluster's state every second. */
 public final class ChangeMonitor implements AutoCloseable {
     private static final int FIRST_DOCUMENTS = 50;
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    private final Optional<ClusterInUse> inUse;
+    private final ClusterInUse inUse;
     private final Writer writer;
     private final StatePoller poller;
 
-    private ChangeMonitor(Optional<ClusterInUse> inUse, Writer writer, StatePoller poller) {
+    private ChangeMonitor(ClusterInUse inUse, Writer writer, StatePoller poller) {
         this.inUse = inUse;
         this.writer = writer;
         this.poller = poller;
@@ -26,15 +25,7 @@ public final class ChangeMonitor implements AutoCloseable {
      * acknowledged.
      */
     public static ChangeMonitor of(Cluster cluster, WrittenIndex... indices) {
-        return start(cluster, Optional.of(ClusterInUse.fill(cluster)), indices);
-    }
-
-    /** Creates only these indices, without those of a cluster in use, and starts monitoring. */
-    public static ChangeMonitor ofUnused(Cluster cluster, WrittenIndex... indices) {
-        return start(cluster, Optional.empty(), indices);
-    }
-
-    private static ChangeMonitor start(Cluster cluster, Optional<ClusterInUse> inUse, WrittenIndex... indices) {
+        ClusterInUse inUse = ClusterInUse.fill(cluster);
         ChangeMonitor monitor =
                 new ChangeMonitor(inUse, Writer.start(cluster, List.of(indices)), StatePoller.start(cluster));
         try {
@@ -73,7 +64,7 @@ public final class ChangeMonitor implements AutoCloseable {
         figures.record(
                 change + "-longest-write-gap-seconds", writer.longestWait().toMillis() / 1000.0);
         assertThat(missing).as("acknowledged documents that are lost").isEmpty();
-        inUse.ifPresent(ClusterInUse::verify);
+        inUse.verify();
         return poller.history().oneUuid();
     }
 
