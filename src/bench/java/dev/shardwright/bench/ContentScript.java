@@ -109,7 +109,8 @@ final class ContentScript implements AutoCloseable {
     }
 
     private void createSecret(String name, String password) {
-        String url = "https://%s.%s.svc:%d".formatted(cluster.serviceName(), namespace.name(), Names.HTTP_PORT);
+        String service = Names.httpService(cluster.name());
+        String url = "https://%s.%s.svc:%d".formatted(service, namespace.name(), Names.HTTP_PORT);
         namespace
                 .client()
                 .resource(new SecretBuilder()
