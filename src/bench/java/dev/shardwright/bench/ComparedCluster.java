@@ -64,7 +64,7 @@ final class ComparedCluster implements AutoCloseable {
             awaitGreen(began);
             double seconds = FastWaiting.seconds(began, Instant.now());
             FastWaiting.until("ready pods", () -> all(Readiness::isPodReady));
-            Waiting.until("the status of " + name, TIMEOUT, () -> "", () -> contender.hasApplied(name));
+            Waiting.until("the status of " + name, TIMEOUT, this::progress, () -> contender.hasApplied(name));
             Console.print("  %s, %s: green after %.1f s, reported after %.1f s"
                     .formatted(contender.name(), stage, seconds, FastWaiting.seconds(began, Instant.now())));
             return seconds;
@@ -80,7 +80,7 @@ final class ComparedCluster implements AutoCloseable {
         Waiting.until(
                 "restart %d of %s".formatted(number, contender.name()),
                 Changes.EVERY_NODE,
-                () -> "",
+                this::progress,
                 () -> all(pod -> !old.contains(Pods.uid(pod)) && Readiness.isPodReady(pod))
                         && contender.hasApplied(name));
     }
@@ -139,6 +139,10 @@ final class ComparedCluster implements AutoCloseable {
     private static JsonNode get(ClusterClient client, String path) {
         Reply<JsonNode> reply = client.ask(Request.get(path, JsonNode.class, root -> root));
         return reply.asOptional().orElseThrow(() -> new IllegalStateException(reply.toString()));
+    }
+
+    private String progress() {
+        return contender.progress(name);
     }
 
     private boolean all(Predicate<Pod> condition) {

@@ -37,4 +37,7 @@ interface Contender {
 
     /** Whether the operator reports that it has applied the current spec. */
     boolean hasApplied(String cluster);
+
+    /** The status in one line. */
+    String progress(String cluster);
 }

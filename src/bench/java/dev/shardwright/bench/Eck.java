@@ -62,10 +62,21 @@ record Eck(OperatorProcess process, TestNamespace namespace, String version) imp
 
     @Override
     public boolean hasApplied(String cluster) {
-        String path = "/apis/elasticsearch.k8s.elastic.co/v1/namespaces/%s/elasticsearches/%s"
-                .formatted(namespace.name(), cluster);
-        JsonNode resource = Serialization.unmarshal(namespace.client().raw(path), JsonNode.class);
+        JsonNode resource = read(cluster);
         return resource.at("/status/phase").asText().equals("Ready")
                 && resource.at("/status/observedGeneration").equals(resource.at("/metadata/generation"));
+    }
+
+    @Override
+    public String progress(String cluster) {
+        JsonNode status = read(cluster).path("status");
+        return "phase %s, health %s, %s"
+                .formatted(status.path("phase"), status.path("health"), status.findValuesAsText("predicate"));
+    }
+
+    private JsonNode read(String cluster) {
+        String path = "/apis/elasticsearch.k8s.elastic.co/v1/namespaces/%s/elasticsearches/%s"
+                .formatted(namespace.name(), cluster);
+        return Serialization.unmarshal(namespace.client().raw(path), JsonNode.class);
     }
 }

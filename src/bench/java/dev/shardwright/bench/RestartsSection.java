@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** What an application sees of rolling restarts, with and without the advice of the manual. It measures no time. */
 final class RestartsSection implements Section {
@@ -45,42 +47,60 @@ final class RestartsSection implements Section {
     @Override
     public List<Line> measure() {
         int planned = BenchSetting.RESTARTS.number();
+        List<Line> ours = new ArrayList<>();
+        List<Line> ofEck = new ArrayList<>();
         try (Installation installation = Installation.fresh();
                 ExecutorService thread = Executors.newSingleThreadExecutor()) {
             Contender shardwright = new Shardwright(installation, installation.namespace("ours"), AVAILABLE.newest());
-            CompletableFuture<List<Line>> ours = CompletableFuture.supplyAsync(
-                    () -> RestartFigures.ours(restart(shardwright, done -> done < planned), planned), thread);
-            List<Line> lines = new ArrayList<>();
-            try {
-                if (eck().isPresent()) {
-                    // Its stop delay is longer, so it gets as many restarts as begin during ours.
-                    lines.addAll(RestartFigures.ofEck(restartWithEck(installation, done -> !ours.isDone())));
-                }
-            } catch (RuntimeException | AssertionError e) {
-                throw new IncompleteException(ours.join(), e);
+            Consumer<Run> keepOurs = run -> ours.addAll(RestartFigures.ours(run, planned));
+            CompletableFuture<Void> ourRestarts =
+                    CompletableFuture.runAsync(() -> restart(shardwright, done -> done < planned, keepOurs), thread);
+            if (eck().isPresent()) {
+                // Its stop delay is longer, so it gets as many restarts as begin during ours.
+                restartWithEck(
+                        installation, done -> !ourRestarts.isDone(), run -> ofEck.addAll(RestartFigures.ofEck(run)));
             }
-            lines.addAll(0, ours.join());
-            return lines;
+            ourRestarts.join();
+        } catch (RuntimeException | AssertionError e) {
+            // Closing the executor has waited for our restarts.
+            if (ours.isEmpty()) {
+                throw e;
+            }
+            throw new IncompleteException(both(ours, ofEck), e);
         }
+        return both(ours, ofEck);
     }
 
-    private static Run restartWithEck(Installation installation, IntPredicate goesOn) {
+    private static List<Line> both(List<Line> ours, List<Line> ofEck) {
+        return Stream.concat(ours.stream(), ofEck.stream()).toList();
+    }
+
+    private static void restartWithEck(Installation installation, IntPredicate goesOn, Consumer<Run> result) {
         TestNamespace namespace = installation.namespace("eck");
         try (EckProcess eck = EckProcess.start(eck().orElseThrow(), installation.namespace("eck-lease"), namespace)) {
-            return restart(new Eck(eck.process(), namespace, AVAILABLE.newest()), goesOn);
+            restart(new Eck(eck.process(), namespace, AVAILABLE.newest()), goesOn, result);
         }
     }
 
-    private static Run restart(Contender contender, IntPredicate goesOn) {
+    /** @param result is also called after a later restart has failed. Its faults count, and the restart does not */
+    private static void restart(Contender contender, IntPredicate goesOn, Consumer<Run> result) {
         try (ComparedCluster cluster = new ComparedCluster(contender, "shop")) {
             cluster.change(Contender.Stage.Created);
             ApplicationPod application = cluster.startApplication(Style.values());
-            int done = 0;
-            do {
-                done++;
-                cluster.restart(done);
-            } while (goesOn.test(done));
-            return new Run(done, application.finish());
+            cluster.restart(1);
+            int done = 1;
+            try {
+                for (; goesOn.test(done); done++) {
+                    cluster.restart(done + 1);
+                }
+            } finally {
+                Console.print("  %s has completed %d restarts".formatted(contender.name(), done));
+                result.accept(new Run(done, application.finish()));
+            }
+        } catch (RuntimeException | AssertionError e) {
+            // The section ends only when the other operator is done.
+            Console.print("  the run of %s has failed: %s".formatted(contender.name(), e));
+            throw e;
         }
     }
 }

@@ -44,13 +44,20 @@ record Shardwright(Installation installation, TestNamespace namespace, String ve
         return Names.statefulSet(cluster, POOL);
     }
 
+    /** The full name of the Service is read from a running container, and this is needed before there is one. */
     @Override
     public ApplicationPod.Access access(String cluster) {
-        return ApplicationPod.Access.of(namespace.cluster(cluster));
+        return new ApplicationPod.Access(
+                Names.httpService(cluster), Names.elasticUser(cluster), "password", Names.httpCertificates(cluster));
     }
 
     @Override
     public boolean hasApplied(String cluster) {
         return namespace.cluster(cluster).isSettled();
+    }
+
+    @Override
+    public String progress(String cluster) {
+        return namespace.cluster(cluster).progress();
     }
 }
