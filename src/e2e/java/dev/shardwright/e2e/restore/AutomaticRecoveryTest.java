@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Disturbance;
 import dev.shardwright.e2e.harness.Disturbs;
@@ -48,6 +49,8 @@ class AutomaticRecoveryTest {
         shop.minio().stop();
         shop.namespace().apply(shop.git(false));
         shop.namespace().apply(shop.application());
+        // A node that does not answer gives the same reason, but with the status Unknown.
+        shop.resources().await(SnapshotRepository.class, "backups", "Ready", "False", "Unreachable", Shop.SOON);
         shop.await("the failed read", () -> shop.recovery().contains(SnapshotReason.Unreachable.name()));
         assertThat(shop.cluster().endpoints()).isEmpty();
         assertThat(shop.cluster().is("Ready")).isFalse();
