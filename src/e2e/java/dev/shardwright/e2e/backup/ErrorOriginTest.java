@@ -115,7 +115,9 @@ class ErrorOriginTest {
         assertThat(backups.awaitProtected("False", "ReadFailed")).contains("403", OLD);
         backups.run();
         backups.run();
-        assertThat(backups.schedule().kept()).as("runs in spite of maxCount").isEqualTo(2);
+        // The status counts a run before retention acts, so only a third run shows that the first one has stayed.
+        backups.run();
+        assertThat(backups.schedule().kept()).as("runs in spite of maxCount").isEqualTo(3);
 
         backups.schedule("retention: {maxCount: 1}, drill: {schedule: '0 0 1 7 *', scratchIndices: {}}");
         backups.await(
