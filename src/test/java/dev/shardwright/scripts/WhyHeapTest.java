@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code why} says about the heap of a cluster that is Ready, with stand-ins for kubectl and curl. */
+/** What {@code why} says about the heap of a cluster, with stand-ins for kubectl and curl. */
 class WhyHeapTest {
     private static final String READY = "es: nothing blocks it. green\n";
 
@@ -24,6 +24,8 @@ class WhyHeapTest {
         scripts = new ScriptRunner(work).set("TMPDIR", work.toString()).set("FAULT", "");
         scripts.program("kubectl", """
                 case "$FAULT $*" in
+                Hibernat*'go-template=resource'*)
+                  printf '%s\\n' 'resource|1|1' "condition|Ready|False|$FAULT||" 'condition|Bootstrapped|True|||""' ;;
                 *'go-template=resource'*)
                   printf '%s\\n' 'resource|1|1' 'condition|Ready|True|||"green"' 'condition|Bootstrapped|True|||""' ;;
                 *tls.disabled*) echo true ;;
@@ -71,6 +73,23 @@ class WhyHeapTest {
         scripts.set("FAULT", fault);
 
         assertThat(why(95, 0)).isEqualTo(READY + "\nThe heap was not checked: " + error + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Hibernating", "Hibernated"})
+    void aClusterInHibernationIsNotAsked(String reason) throws Exception {
+        scripts.set("FAULT", reason);
+
+        assertThat(why(95, 0)).contains(reason).doesNotContain("heap");
+    }
+
+    @Test
+    void noPasswordIsReadWithoutAFolderForIt() throws Exception {
+        // With a path in the output, a plugin that goes on still writes only below work.
+        scripts.program("mktemp", "mkdir \"$TMPDIR/other\"; echo \"$TMPDIR/other\"; echo 'no room' >&2; exit 1");
+
+        assertThat(why(95, 0)).isEqualTo(READY + "\nThe heap was not checked: no room\n");
+        assertThat(work.resolve("other")).isEmptyDirectory();
     }
 
     private String why(int percent, int failedNodes) throws Exception {
