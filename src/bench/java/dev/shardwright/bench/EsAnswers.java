@@ -2,12 +2,19 @@ package dev.shardwright.bench;
 
 import static dev.shardwright.e2e.harness.ElasticsearchVersions.AVAILABLE;
 
+import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +24,8 @@ import java.util.stream.Stream;
 class EsAnswers {
     static final String VERSION = AVAILABLE.newest();
     static final String NOT_SIMULATED = "not_simulated";
+
+    private static final Set<String> PRINTED = ConcurrentHashMap.newKeySet();
 
     final String cluster;
 
@@ -47,6 +56,14 @@ class EsAnswers {
                 "{\"error\":{\"type\":\"%s\",\"reason\":\"%s\"},\"status\":%d}".formatted(type, reason, status));
     }
 
+    /** The operator goes on after many errors, with less work than for an answer. So each kind is printed once. */
+    private static Answer notSimulated(int status, String request) {
+        if (PRINTED.add(request)) {
+            Console.print("  not simulated: " + request);
+        }
+        return error(status, NOT_SIMULATED, request);
+    }
+
     /** @param filtered whether only the state and the place of each copy are requested */
     String routingTable(boolean filtered) {
         return "{}";
@@ -71,7 +88,7 @@ class EsAnswers {
             return repository(path.split("/", -1), uri, body);
         }
         if (!method.equals("GET")) {
-            return error(405, NOT_SIMULATED, method);
+            return notSimulated(405, method + " " + path);
         }
         return switch (path) {
             case "/" ->
@@ -88,11 +105,16 @@ class EsAnswers {
             case "/_resolve/index/*" -> ok("{\"indices\":[],\"aliases\":[]}");
             case "/_nodes/stats/indices/store" -> ok(sizes(Map.of()));
             case "/_nodes/shutdown" -> ok("{\"nodes\":[]}");
+            case "/_nodes/plugins" -> ok(nodes(members.values(), EsAnswers::rolesField));
+            case "/_ilm/policy" -> ok("{\"logs\":{\"version\":1},\"metrics\":{\"version\":1}}");
+            case "/_license" -> ok("{\"license\":{\"type\":\"basic\"}}");
+            case "/_component_template/shardwright-*" -> new Answer(404, "{\"component_templates\":[]}");
+            case String other when other.endsWith("/settings,jvm,plugins") -> ok(setups(other));
             case String other when other.contains("/_settings") -> ok("{}");
             default ->
                 path.startsWith("/_cluster/state/")
                         ? ok(state(path.contains("routing_table") ? shards(uri.contains("routing_table.")) : ""))
-                        : error(404, NOT_SIMULATED, path);
+                        : notSimulated(404, path);
         };
     }
 
@@ -108,7 +130,7 @@ class EsAnswers {
             return ok("{\"" + path[2] + "\":" + repository + "}");
         }
         if (path.length > 4) {
-            return error(404, NOT_SIMULATED, path[4]);
+            return notSimulated(404, path[4]);
         }
         return path[3].equals("_verify") ? ok(nodes("\"verified\":true")) : snapshots.get(path[3], uri);
     }
@@ -121,11 +143,7 @@ class EsAnswers {
                                 id(name),
                                 name,
                                 shards.containsKey(name) ? ",\"indices\":{\"shards\":" + shards.get(name) + "}" : ""))
-                .collect(Collectors.joining(
-                        ",",
-                        "{\"_nodes\":{\"total\":%1$d,\"successful\":%1$d,\"failed\":0},\"nodes\":{"
-                                .formatted(members.size()),
-                        "}}"));
+                .collect(Collectors.joining(",", beforeNodes(members.size()), "}}"));
     }
 
     private String health() {
@@ -171,11 +189,30 @@ class EsAnswers {
                 .collect(Collectors.joining(","));
     }
 
-    String nodes(String fields) {
-        return members.values().stream()
+    private String setups(String path) {
+        List<String> ids = List.of(path.split("/", -1)[2].split(",|%2C", -1));
+        List<Pod> asked =
+                members.values().stream().filter(pod -> ids.contains(id(pod))).toList();
+        return nodes(asked, NodeSetupJson::fields);
+    }
+
+    private String nodes(String fields) {
+        return nodes(members.values(), pod -> fields);
+    }
+
+    private static String nodes(Collection<Pod> pods, Function<Pod, String> fields) {
+        return pods.stream()
                 .map(pod -> "\"%s\":{\"name\":\"%s\",%s}"
-                        .formatted(id(pod), pod.getMetadata().getName(), fields))
-                .collect(Collectors.joining(",", "{\"nodes\":{", "}}"));
+                        .formatted(id(pod), pod.getMetadata().getName(), fields.apply(pod)))
+                .collect(Collectors.joining(",", beforeNodes(pods.size()), "}}"));
+    }
+
+    private static String beforeNodes(int count) {
+        return "{\"_nodes\":{\"total\":%1$d,\"successful\":%1$d,\"failed\":0},\"nodes\":{".formatted(count);
+    }
+
+    private static String rolesField(Pod pod) {
+        return "\"roles\":[" + quoted(roles(pod).stream()) + "]";
     }
 
     private List<Pod> masters() {
@@ -203,6 +240,10 @@ class EsAnswers {
     /** The content of a JSON array of these texts. */
     static String quoted(Stream<String> texts) {
         return texts.map(text -> "\"" + text + "\"").collect(Collectors.joining(","));
+    }
+
+    static String joined(int count, IntFunction<String> json) {
+        return IntStream.range(0, count).mapToObj(json).collect(Collectors.joining(","));
     }
 
     private static String id(Pod pod) {

@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -236,9 +235,5 @@ final class LargeCluster extends EsAnswers {
 
     private String byIndex(IntFunction<String> json) {
         return "{" + joined(indices, i -> "\"" + index(i) + "\":" + json.apply(i)) + "}";
-    }
-
-    private static String joined(int count, IntFunction<String> json) {
-        return IntStream.range(0, count).mapToObj(json).collect(Collectors.joining(","));
     }
 }

@@ -8,6 +8,7 @@ import dev.shardwright.elasticsearch.TestClients;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.elasticsearch.data.HttpData;
@@ -93,6 +94,8 @@ class SimulatedAnswersTest {
             Selection selection = value(Outcome.required(Selection.on(api, new Expressions(List.of("*")))));
             assertThat(selection.indices()).hasSize(INDICES);
             assertThat(value(api.aliases())).isEmpty();
+            assertThat(value(api.features()).license()).contains("basic");
+            assertThat(value(Outcome.required(api.marks()))).isEmpty();
         }
     }
 
@@ -127,12 +130,12 @@ class SimulatedAnswersTest {
 
         assertPolled(0);
         try (HttpElasticsearch api = TestClients.elasticsearch(target)) {
-            assertThat(value(api.setups(List.of("id-large-data-0"))).getFirst().settings())
-                    .containsEntry("http.port", "9200");
+            assertThat(api.healthOf(node)).isEqualTo(new NodeHealth(NodeHealth.State.ANSWERS));
         }
         try (HttpData api = TestClients.data(target)) {
             assertRegistered(api);
             assertThat(value(Outcome.required(api.listIndices())).readable()).isEmpty();
+            assertThat(value(api.identity()).clusterUuid()).contains(fleet.uuid());
             assertThat(value(api.dataStreams())).isEmpty();
         }
         try (HttpSecurity api = new HttpSecurity(target)) {
@@ -167,6 +170,10 @@ class SimulatedAnswersTest {
                             shards.stream().map(ShardCopy::index).distinct().toList())))
                     .hasSize(indices);
             assertThat(value(api.versions())).hasSameSizeAs(PODS);
+            assertThat(value(api.setups(List.of("id-large-data-0", "id-large-data-1"))))
+                    .map(setup -> setup.settings().get("http.port"))
+                    .containsExactly("9200", "9200");
+            assertThat(value(api.dynamicSettings())).isEmpty();
             assertThat(value(api.shardSizes())).hasSameSizeAs(shards);
             assertThat(value(api.shutdowns())).isInstanceOf(Shutdowns.Registered.class);
             assertThat(value(api.disks())).isNotEmpty();
