@@ -2,6 +2,7 @@ package dev.shardwright.e2e.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.TokenService;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Changes;
@@ -32,18 +33,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("No repository stops a node")
 class RepositoryStopsNoNodeTest {
     private static final String ROLE = "arn:aws:iam::111122223333:role/backups";
-    private static final String WITHOUT_AWS = """
-            spec:
-              containers:
-              - name: elasticsearch
-                env:
-                - {name: AWS_EC2_METADATA_DISABLED, value: "true"}
-                - {name: AWS_ENDPOINT_URL_STS, value: "%1$s"}
-                - name: ES_JAVA_OPTS
-                  value: >-
-                    -Dorg.elasticsearch.repositories.s3.stsEndpointOverride=%1$s
-                    -Dcom.amazonaws.sdk.stsMetadataServiceEndpointOverride=%1$s
-            """;
 
     private static ClusterManifest identityManifest;
     private static Cluster withIdentity;
@@ -63,7 +52,7 @@ class RepositoryStopsNoNodeTest {
                   credentials: {type: WebIdentity, roleArn: "%s"}
                 """.formatted(s3.endpoint(), ROLE));
         identityManifest =
-                ClusterManifest.load("single").putInPool("node", "podTemplate", WITHOUT_AWS.formatted(s3.endpoint()));
+                ClusterManifest.load("single").putInPool("node", "podTemplate", TokenService.podTemplateFor(s3.endpoint()));
         withIdentity = namespace.apply(identityManifest).awaitSettled(Cluster.FORMATION);
     }
 

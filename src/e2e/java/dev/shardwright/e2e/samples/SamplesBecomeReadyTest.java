@@ -2,6 +2,7 @@ package dev.shardwright.e2e.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.e2e.harness.TokenService;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.S3Server;
@@ -32,8 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SamplesBecomeReadyTest {
     private static final Path SAMPLES = Path.of("samples");
     private static final String STORAGE = "\n  s3:\n";
-
-    /** Without an endpoint, the nodes would ask AWS for the bucket that a sample names. */
     private static final String CLOSED_PORT = "http://127.0.0.1:9";
 
     /** Runs in parallel, because the tests spend half of their time waiting. */
@@ -48,7 +47,7 @@ class SamplesBecomeReadyTest {
             applyWithOwnBucket(Samples.read(backups.toString()), namespace);
         }
         // A user who has tried the sample has its namespace, which the test must not change or delete.
-        List<HasMetadata> items = namespace.apply(withEndpoint(Samples.read(file), CLOSED_PORT).replace("search-restricted", namespace.name()));
+        List<HasMetadata> items = namespace.apply(withoutAws(Samples.read(file)).replace("search-restricted", namespace.name()));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))
@@ -67,6 +66,17 @@ class SamplesBecomeReadyTest {
         assertThat(backups).contains(STORAGE);
         namespace.apply(server.keys().credentials("backup-keys"));
         namespace.apply(withEndpoint(backups, server.endpoint()));
+    }
+
+    /** The nodes must not ask AWS for the bucket or the role that a sample names. */
+    private static String withoutAws(String sample) {
+        String local = withEndpoint(sample, CLOSED_PORT);
+        if (!sample.contains("type: WebIdentity")) {
+            return local;
+        }
+        String ofPool = "      storage:";
+        assertThat(sample).contains(ofPool);
+        return local.replace(ofPool, "      podTemplate:\n" + TokenService.podTemplateFor(CLOSED_PORT).indent(8) + ofPool);
     }
 
     private static String withEndpoint(String sample, String endpoint) {
