@@ -13,16 +13,32 @@ record Headline(String section, String line, String what) {
     static final String ECK = "eck";
     static final String RESTARTS = "restarts";
 
-    private static final Headline FLEET_MEMORY = new Headline(
-            "fleet-1000", "memory", "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator");
+    /** A row of the README. The description of each figure has a %s for its value. */
+    record Summary(String what, List<Headline> figures) {}
 
-    static final List<Headline> OF_README = List.of(
-            new Headline(
-                    ECK,
-                    "no-delay-ratio",
-                    "requested restart of three nodes, both without a stop delay: time against ECK, ratio"),
-            new Headline(ECK, "memory-ratio", "one idle cluster: memory of the operator against ECK, ratio"),
-            FLEET_MEMORY);
+    static final List<Summary> SUMMARIES = List.of(
+            new Summary(
+                    "recovery of three nodes with 2 GB, from `apply` to the first answer",
+                    List.of(
+                            new Headline("recovery", "seconds", "%s,"),
+                            new Headline("recovery", "ratio", "or %s times an empty start and a restore by hand"))),
+            new Summary(
+                    "wrong or failed searches, exports and bulk requests",
+                    List.of(
+                            new Headline(RESTARTS, "restarts", "in %s rolling restarts:"),
+                            new Headline(RESTARTS, "Advised-faults", "%s of"),
+                            new Headline(RESTARTS, "Advised-all", "%s with [our advice](docs/applications.md),"),
+                            new Headline(RESTARTS, "Plain-faults", "%s of"),
+                            new Headline(RESTARTS, "Plain-all", "%s without it"))),
+            new Summary(
+                    "memory of the operator",
+                    List.of(
+                            new Headline(ECK, "memory", "%s with one idle cluster,"),
+                            new Headline(ECK, "memory-ratio", "or %s times that of ECK;"),
+                            new Headline("fleet-1000", "memory", "%s with 1,000 simulated clusters"))));
+
+    static final List<Headline> OF_README =
+            SUMMARIES.stream().flatMap(row -> row.figures().stream()).toList();
 
     /** Each of these has a second line for ECK, and most have a third one for the ratio. */
     static final List<Headline> BESIDE_ECK = List.of(
@@ -44,7 +60,8 @@ record Headline(String section, String line, String what) {
                     "fleet-100",
                     "memory",
                     "100 green clusters, pods and Elasticsearch simulated: memory of the operator"),
-            FLEET_MEMORY,
+            new Headline(
+            "fleet-1000", "memory", "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator"),
             new Headline("fleet-100", "idle-cpu", "100 simulated clusters: CPU time of the operator in an idle minute"),
             new Headline(
                     "fleet-1000", "idle-cpu", "1,000 simulated clusters: CPU time of the operator in an idle minute"),

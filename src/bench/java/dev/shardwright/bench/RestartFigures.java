@@ -29,6 +29,10 @@ final class RestartFigures {
             new Row(Count.UnconfirmedDocuments, "documents that were stored despite an error", true),
             new Row(Count.Retries, "requests that the application repeated", false));
 
+    private static final List<Count> WORK = List.of(Count.Searches, Count.Exports, Count.Bulks);
+    private static final List<Count> FAULTS =
+            List.of(Count.WrongSearches, Count.FailedSearches, Count.BrokenExports, Count.FailedBulks);
+
     private RestartFigures() {}
 
     /** What the application has seen in all restarts of one operator. */
@@ -61,8 +65,18 @@ final class RestartFigures {
                         "",
                         row.isFault() && tally.style() == Style.Advised ? ofAdvisedFaults : Optional.empty()));
             }
+            lines.add(sum(tally, operator, "all", "searches, exports and bulk requests", WORK));
+            lines.add(sum(tally, operator, "faults", "wrong or failed ones among them", FAULTS));
         }
         return lines;
+    }
+
+    private static Line sum(Tally tally, String operator, String id, String what, List<Count> counts) {
+        return Line.of(
+                tally.style() + "-" + id + operator,
+                column(tally.style(), operator) + ": " + what,
+                counts.stream().mapToInt(tally::of).sum(),
+                "");
     }
 
     private static String column(Style style, String operator) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 final class Table {
     private static final String BEGIN = "<!-- bench -->\n";
     private static final String END = "<!-- /bench -->";
+    private static final String TWO_COLUMNS = "| what | figure |\n|---|---|\n";
 
     private Table() {}
 
@@ -25,14 +26,23 @@ final class Table {
 
     /** The most important figures. */
     static String most(Report report) {
-        return headlines(report, Headline.OF_README);
+        StringBuilder table = new StringBuilder(TWO_COLUMNS);
+        for (Headline.Summary row : Headline.SUMMARIES) {
+            String figures = row.figures().stream()
+                    .flatMap(figure -> figure.in(report).map(line -> figure.what().formatted(line.shown())).stream())
+                    .collect(Collectors.joining(" "));
+            if (!figures.isEmpty()) {
+                table.append("| %s | %s |\n".formatted(row.what(), figures));
+            }
+        }
+        return table.toString();
     }
 
     /** The figures for users, followed by the machines of the measurements. */
     static String forUsers(Report report) {
         String restarts =
                 report.part(Headline.RESTARTS).map(RestartFigures::table).orElse("");
-        return againstEck(report) + restarts + headlines(report, Headline.OF_MANUAL) + "\n"
+        return againstEck(report) + restarts + headlines(report) + "\n"
                 + machines(report, Report.Part::machine, Table::name);
     }
 
@@ -55,9 +65,9 @@ final class Table {
         return Figure.twoDigits(Figure.rounded(seconds / 60.0)) + " min";
     }
 
-    private static String headlines(Report report, List<Headline> headlines) {
-        StringBuilder table = new StringBuilder("| what | figure |\n|---|---|\n");
-        for (Headline headline : headlines) {
+    private static String headlines(Report report) {
+        StringBuilder table = new StringBuilder(TWO_COLUMNS);
+        for (Headline headline : Headline.OF_MANUAL) {
             headline.in(report)
                     .ifPresent(line -> table.append("| %s | %s |\n".formatted(headline.what(), line.shown())));
         }

@@ -38,7 +38,21 @@ class RestartFiguresTest {
         assertThat(table(BOTH)).contains("status 200 | 7 | 1 | 4 | 2 |\n", "restarts | 10 | 10 | 6 | 6 |\n");
     }
 
+    @Test
+    void readmeAddsUpTheFaultsOfEachStyle() {
+        Tally plain = new Tally(
+                Style.Plain, Map.of(Count.Searches, 50, Count.Exports, 4, Count.WrongSearches, 2, Count.BrokenExports, 1));
+        Tally advised = new Tally(Style.Advised, Map.of(Count.Searches, 40, Count.Bulks, 9, Count.Retries, 3));
+        List<Line> lines = RestartFigures.ours(new Run(10, List.of(plain, advised)), 10);
+
+        assertThat(Table.most(new Report(List.of(part(lines))))).contains("0 of 49 with", "3 of 54 without");
+    }
+
+    private static Report.Part part(List<Line> lines) {
+        return new Report.Part("restarts", "title", "2026-01-01", "machine", 1L, lines);
+    }
+
     private static String table(List<Line> lines) {
-        return RestartFigures.table(new Report.Part("restarts", "title", "2026-01-01", "machine", 1L, lines));
+        return RestartFigures.table(part(lines));
     }
 }
