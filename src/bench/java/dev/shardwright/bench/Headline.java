@@ -61,7 +61,9 @@ record Headline(String section, String line, String what) {
                     "memory",
                     "100 green clusters, pods and Elasticsearch simulated: memory of the operator"),
             new Headline(
-            "fleet-1000", "memory", "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator"),
+                    "fleet-1000",
+                    "memory",
+                    "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator"),
             new Headline("fleet-100", "idle-cpu", "100 simulated clusters: CPU time of the operator in an idle minute"),
             new Headline(
                     "fleet-1000", "idle-cpu", "1,000 simulated clusters: CPU time of the operator in an idle minute"),

@@ -1,7 +1,6 @@
 package dev.shardwright.bench;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,7 +28,8 @@ final class Table {
         StringBuilder table = new StringBuilder(TWO_COLUMNS);
         for (Headline.Summary row : Headline.SUMMARIES) {
             String figures = row.figures().stream()
-                    .flatMap(figure -> figure.in(report).map(line -> figure.what().formatted(line.shown())).stream())
+                    .flatMap(figure ->
+                            figure.in(report).map(line -> figure.what().formatted(line.shown())).stream())
                     .collect(Collectors.joining(" "));
             if (!figures.isEmpty()) {
                 table.append("| %s | %s |\n".formatted(row.what(), figures));

@@ -41,7 +41,8 @@ class RestartFiguresTest {
     @Test
     void readmeAddsUpTheFaultsOfEachStyle() {
         Tally plain = new Tally(
-                Style.Plain, Map.of(Count.Searches, 50, Count.Exports, 4, Count.WrongSearches, 2, Count.BrokenExports, 1));
+                Style.Plain,
+                Map.of(Count.Searches, 50, Count.Exports, 4, Count.WrongSearches, 2, Count.BrokenExports, 1));
         Tally advised = new Tally(Style.Advised, Map.of(Count.Searches, 40, Count.Bulks, 9, Count.Retries, 3));
         List<Line> lines = RestartFigures.ours(new Run(10, List.of(plain, advised)), 10);
 

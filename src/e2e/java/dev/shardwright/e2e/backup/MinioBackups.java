@@ -97,7 +97,8 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
 
     /** All have one client, so a further one restarts no node. */
     void applyRepository(String settings) {
-        resources.apply("SnapshotRepository", repository, """
+        resources.apply(
+                "SnapshotRepository", repository, """
                 clusterRef: {name: single}
                 s3: {bucket: %s, basePath: %s, endpoint: "%s", region: us-east-1, pathStyleAccess: true, client: backups,
                   credentials: {type: Static, secretName: keys}}

@@ -2,7 +2,6 @@ package dev.shardwright.e2e.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.TokenService;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Changes;
@@ -16,6 +15,7 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.TokenService;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.kubernetes.Names;
 import java.util.Map;
@@ -51,8 +51,8 @@ class RepositoryStopsNoNodeTest {
                   pathStyleAccess: true
                   credentials: {type: WebIdentity, roleArn: "%s"}
                 """.formatted(s3.endpoint(), ROLE));
-        identityManifest =
-                ClusterManifest.load("single").putInPool("node", "podTemplate", TokenService.podTemplateFor(s3.endpoint()));
+        identityManifest = ClusterManifest.load("single")
+                .putInPool("node", "podTemplate", TokenService.podTemplateFor(s3.endpoint()));
         withIdentity = namespace.apply(identityManifest).awaitSettled(Cluster.FORMATION);
     }
 

@@ -74,7 +74,11 @@ class SharedFolderBackupTest {
                 "a verification by both data nodes",
                 SOON,
                 () -> resources.state(SnapshotRepository.class, "voting", "Ready"),
-                () -> resources.get(SnapshotRepository.class, "voting").getStatus().verifiedNodes() == 2);
+                () -> resources
+                                .get(SnapshotRepository.class, "voting")
+                                .getStatus()
+                                .verifiedNodes()
+                        == 2);
         resources.await(Snapshot.class, "once", "Succeeded", "True", "Completed", SOON);
     }
 

@@ -75,7 +75,8 @@ class OperatorKilledWhileFormingTest {
         operator.scale(2);
 
         form(namespaces, cluster -> {
-            killLeaderAt("the first pod", operator, cluster, () -> !cluster.pods().isEmpty());
+            killLeaderAt(
+                    "the first pod", operator, cluster, () -> !cluster.pods().isEmpty());
             killLeaderAt("a ready node", operator, cluster, () -> cluster.pods().stream()
                     .anyMatch(Readiness::isPodReady));
             killLeaderAt("the UUID", operator, cluster, () -> uuid(cluster).isPresent());

@@ -132,12 +132,15 @@ class OpenSearchMigrationTest {
                 .as("a user with a password cannot pass an IAM role")
                 .contains("iam:PassRole", "accessKeyId");
 
-        namespace.client().secrets().inNamespace(namespace.name()).withName("domain-keys").delete();
+        namespace
+                .client()
+                .secrets()
+                .inNamespace(namespace.name())
+                .withName("domain-keys")
+                .delete();
         namespace.apply(secret(keys()));
         resources.await(SnapshotRepository.class, "source", "Ready", "True", "Verified", SOON);
-        assertThat(from.get("/_snapshot/source")
-                        .at("/source/settings/role_arn")
-                        .asText())
+        assertThat(from.get("/_snapshot/source").at("/source/settings/role_arn").asText())
                 .isEqualTo(ROLE);
         resources.apply("Snapshot", "once", """
                 repositoryRef: {name: source}

@@ -109,7 +109,8 @@ class VolumesAndKeystoreTest {
     }
 
     @Test
-    @DisplayName("reloadable secure settings reach every node without a restart; for others, one node at a time restarts")
+    @DisplayName(
+            "reloadable secure settings reach every node without a restart; for others, one node at a time restarts")
     @Disturbs(Disturbance.OPERATOR)
     void reloaded(TestNamespaces namespaces, Operator operator, Figures figures) {
         TestNamespace namespace = namespaces.open("reload");

@@ -35,7 +35,8 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
                         (c, before) -> !c.trialPods().isEmpty()),
                 new Operation("hibernation", START.put("/hibernate", "true"), Operation::hasFewerPods),
                 new Operation("a node added", replicas(START, "node", 4), Operation::hasMorePods),
-                new Operation("a pool replaced", renamed(START, "node", "store").withoutTrial(), Operation::hasMorePods));
+                new Operation(
+                        "a pool replaced", renamed(START, "node", "store").withoutTrial(), Operation::hasMorePods));
     }
 
     private static boolean drains(Cluster cluster, Map<String, String> before) {
@@ -44,7 +45,8 @@ record Operation(String name, ClusterManifest wanted, BiPredicate<Cluster, Map<S
 
     /** One exclusion is that of the administrator. */
     private static boolean withdrawsVote(Cluster cluster, Map<String, String> before) {
-        return hasFewerPods(cluster, before) || Leftovers.of(cluster).exclusions().size() > 1;
+        return hasFewerPods(cluster, before)
+                || Leftovers.of(cluster).exclusions().size() > 1;
     }
 
     private static boolean hasFewerPods(Cluster cluster, Map<String, String> before) {

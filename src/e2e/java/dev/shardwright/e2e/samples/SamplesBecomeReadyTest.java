@@ -2,13 +2,13 @@ package dev.shardwright.e2e.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.e2e.harness.TokenService;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.S3Server;
 import dev.shardwright.e2e.harness.Samples;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.TokenService;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,8 @@ class SamplesBecomeReadyTest {
             applyWithOwnBucket(Samples.read(backups.toString()), namespace);
         }
         // A user who has tried the sample has its namespace, which the test must not change or delete.
-        List<HasMetadata> items = namespace.apply(withoutAws(Samples.read(file)).replace("search-restricted", namespace.name()));
+        List<HasMetadata> items =
+                namespace.apply(withoutAws(Samples.read(file)).replace("search-restricted", namespace.name()));
 
         List<Cluster> clusters = items.stream()
                 .filter(i -> "ElasticCluster".equals(i.getKind()))
@@ -76,7 +77,10 @@ class SamplesBecomeReadyTest {
         }
         String ofPool = "      storage:";
         assertThat(sample).contains(ofPool);
-        return local.replace(ofPool, "      podTemplate:\n" + TokenService.podTemplateFor(CLOSED_PORT).indent(8) + ofPool);
+        return local.replace(
+                ofPool,
+                "      podTemplate:\n"
+                        + TokenService.podTemplateFor(CLOSED_PORT).indent(8) + ofPool);
     }
 
     private static String withEndpoint(String sample, String endpoint) {

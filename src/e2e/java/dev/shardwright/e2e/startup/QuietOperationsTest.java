@@ -55,7 +55,8 @@ class QuietOperationsTest {
     }
 
     @Test
-    @DisplayName("one node of the previous major version: idle, upgrade, restart, hibernation, scaling, rolling restart")
+    @DisplayName(
+            "one node of the previous major version: idle, upgrade, restart, hibernation, scaling, rolling restart")
     void plannedChanges(TestNamespaces namespaces) {
         Cluster cluster = namespaces
                 .open("planned")

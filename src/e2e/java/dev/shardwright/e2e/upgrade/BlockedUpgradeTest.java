@@ -55,7 +55,8 @@ class BlockedUpgradeTest {
                     .isPresent());
 
             cluster.namespace().apply(NEW);
-            NodePlanStatus blocked = cluster.awaitPlan("blocked by " + RULE, A_FEW_NODES, p -> RULE.equals(p.blockedBy()));
+            NodePlanStatus blocked =
+                    cluster.awaitPlan("blocked by " + RULE, A_FEW_NODES, p -> RULE.equals(p.blockedBy()));
             assertThat(blocked.intent()).isEqualTo(NodePlanStatus.Intent.Restart);
             assertThat(blocked.message()).contains(INDEX);
             Waiting.during("no pod restarts", STABLE_PERIOD, cluster::progress, () -> cluster.incarnations()

@@ -39,7 +39,8 @@ class RollingUpgradeTest {
     void toTheNewest(TestNamespaces namespaces, Figures figures) {
         String old = AVAILABLE.major(8);
         String wanted = AVAILABLE.major(9);
-        Cluster cluster = namespaces.open("upgrade").apply(FIVE.withVersion(old)).awaitGreen();
+        Cluster cluster =
+                namespaces.open("upgrade").apply(FIVE.withVersion(old)).awaitGreen();
         assertThat(cluster.status().orElseThrow().version()).isEqualTo(old);
         Leftovers before = Leftovers.of(cluster);
 

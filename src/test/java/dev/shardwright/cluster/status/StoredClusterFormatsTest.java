@@ -1,21 +1,21 @@
 package dev.shardwright.cluster.status;
 
-import java.util.List;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.shardwright.api.UpgradeSnapshotStatus;
-import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.resources.TrialRecord;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.snapshot.StoredSamples;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What releases have stored for clusters, and read again after a restart of the operator. */
 class StoredClusterFormatsTest {
