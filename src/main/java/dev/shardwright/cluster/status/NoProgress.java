@@ -60,7 +60,7 @@ final class NoProgress {
         Condition reconciling = StatusReport.reconciling(report);
         List<String> parts = new ArrayList<>();
         report.doubt().map(MasterMajority::message).ifPresent(parts::add);
-        report.missing().stream()
+        report.away().stream()
                 .flatMap(node -> ownCause(node, report).stream())
                 .limit(MOST_NODES)
                 .forEach(parts::add);
@@ -83,7 +83,7 @@ final class NoProgress {
         if (report.isRed()) {
             parts.add("the cluster is red");
         }
-        report.missing().stream()
+        report.away().stream()
                 .filter(node -> !node.blockedBy().equals(Optional.of(NodeRule.ShutdownInProgress)))
                 .findFirst()
                 .map(NoProgress::whereToLook)
@@ -103,9 +103,9 @@ final class NoProgress {
                 String.join("; ", parts));
     }
 
-    /** If a node is missing, its shards are only a consequence. */
+    /** If a node is away, its shards are only a consequence. */
     private static boolean isAboutShards(ReconcileResult report) {
-        return Progress.waitsForShards(report) && report.missing().isEmpty();
+        return Progress.waitsForShards(report) && report.away().isEmpty();
     }
 
     private static Optional<AllocationExplanation> explanation(ReconcileResult report) {

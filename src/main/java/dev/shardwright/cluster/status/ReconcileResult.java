@@ -320,6 +320,15 @@ public record ReconcileResult(
                 .toList();
     }
 
+    /** The missing nodes, and former members that are to be removed but have not ended yet. Their volumes can have shards. */
+    List<NodePlan> away() {
+        Stream<NodePlan> unwanted = plan.nodes().stream()
+                .filter(n ->
+                        !isWanted(n) && n.state() != State.Member && n.view().hasBeenMember())
+                .filter(n -> n.view().pod().isPresent() || !n.isAboutToStop());
+        return Stream.concat(missing().stream(), unwanted).toList();
+    }
+
     /** How many nodes in the spec are members of the cluster. */
     long members() {
         return plan.nodes().stream()

@@ -35,7 +35,9 @@ final class ShardFindings {
                             "the cluster is red, and no node has the role data_hot or data. Data streams need it, also those that Elasticsearch creates by itself. Add data_hot to the roles of a pool in spec.nodePools"));
         }
         if (refused.isEmpty()) {
-            return Stream.empty();
+            return awaitsDecision(report)
+                    ? report.found(StatusCheck.Shards, ConditionReason.ShardsNotAllocated).stream()
+                    : Stream.empty();
         }
         AllocationExplanation shard = refused.get();
         // A new node brings a place, but no copy. Without any data node, a restore needs that place too.
@@ -54,7 +56,7 @@ final class ShardFindings {
                     deadline,
                     withBlockedRestart(RedShardAdvice.of(shard, report), report)));
         }
-        if (shard.hasGivenUp() && report.missing().isEmpty() && Progress.waitsForShards(report)) {
+        if (shard.hasGivenUp() && report.away().isEmpty() && Progress.waitsForShards(report)) {
             return Stream.of(Finding.now(
                     ConditionReason.ShardsNotAllocated, shard.shard(), withBlockedRestart(shard.text(), report)));
         }
@@ -96,6 +98,19 @@ final class ShardFindings {
         return report.facts().flatMap(ElasticsearchFacts.Known::explanation).filter(AllocationExplanation::isRefused);
     }
 
+    /** After each node that joins, Elasticsearch looks for copies again. The last refusal is valid until it has decided. */
+    private static boolean awaitsDecision(ReconcileResult report) {
+        boolean isUndecided = report.facts()
+                .map(known -> known.explanation()
+                        .map(AllocationExplanation::awaitsNodes)
+                        .orElse(known.health().initializingShards() == 0))
+                .orElse(false);
+        return isUndecided
+                && lacksDataOfClients(report)
+                && absentDataNodes(report).stream()
+                        .noneMatch(node -> node.view().hasBeenMember());
+    }
+
     /** A recovery and a takeover report their shards themselves. */
     private static boolean lacksDataOfClients(ReconcileResult report) {
         return report.isRed()
@@ -105,11 +120,11 @@ final class ShardFindings {
     }
 
     private static List<NodePlan> absentDataNodes(ReconcileResult report) {
-        List<NodePlan> missing = report.missing();
+        List<NodePlan> away = report.away();
         return report.plan().nodes().stream()
                 .filter(node ->
                         node.view().holdsShards() && node.view().member().isEmpty())
-                .filter(node -> node.view().pod().isPresent() || missing.contains(node))
+                .filter(node -> node.view().pod().isPresent() || away.contains(node))
                 .toList();
     }
 

@@ -60,6 +60,11 @@ public record AllocationExplanation(
         return decision.equals("throttled");
     }
 
+    /** Whether the master still asks the nodes for their copies. */
+    public boolean awaitsNodes() {
+        return decision.equals("awaiting_info");
+    }
+
     /** Whether waiting does not help. All other decisions mean that Elasticsearch is still at work. */
     public boolean isRefused() {
         return decision.equals("no") || hasNoValidCopy();

@@ -9,6 +9,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation.StoredCopy;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the status says about copies that Elasticsearch does not start. */
-class ShardFindingsTest {
+class ShardFindingsTest extends ReconciledOverTime {
     private static final String NO_COPY = "no_valid_shard_copy";
 
     @ParameterizedTest
@@ -65,6 +66,27 @@ class ShardFindingsTest {
     @Test
     void refusalMustLastAMoment() {
         assertThat(stalled(red(NO_COPY, Map.of(), Optional.empty(), 5))).startsWith("False");
+    }
+
+    /** Elasticsearch asks each node that joins for its copies, and decides again. */
+    @Test
+    void lossStaysReportedUntilElasticsearchHasDecidedAgain() {
+        Scene unexplained = Scene.running("master 3 master", "data 2 data")
+                .answers(a -> a.shards("logs/0: -").health(Status.RED));
+        for (Scene undecided : List.of(red("awaiting_info", Map.of(), Optional.empty(), 40), unexplained)) {
+            reconcile(lost());
+            reconcile(undecided);
+            assertThat(Reports.text(last, "Stalled")).startsWith("True ShardsNotAllocated");
+        }
+        reconcile(red("throttled", Map.of(), Optional.empty(), 40));
+        assertThat(Reports.text(last, "Stalled")).startsWith("False");
+    }
+
+    @Test
+    void reportedLossEndsWhileADataNodeIsAway() {
+        reconcile(lost());
+        reconcile(red("awaiting_info", Map.of(), Optional.empty(), 40).away("es-data-0"));
+        assertThat(ShardFindings.of(last)).isEmpty();
     }
 
     @Test
