@@ -219,6 +219,18 @@ public final class Pods {
         return this;
     }
 
+    /** An init container runs, and Elasticsearch waits for it. */
+    public Pods initRunningSince(String container, String time) {
+        status.addToInitContainerStatuses(new ContainerStatusBuilder()
+                .withName(container)
+                .withRestartCount(0)
+                .withNewState()
+                .withNewRunning(time)
+                .endState()
+                .build());
+        return waiting("PodInitializing", null, 0, null);
+    }
+
     /** Elasticsearch ran until the Kubernetes node was restarted. Since then, an init container crashes. */
     public Pods initCrashingAfterReboot(String container) {
         status.addToInitContainerStatuses(

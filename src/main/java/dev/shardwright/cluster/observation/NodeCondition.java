@@ -3,6 +3,7 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -122,6 +124,18 @@ public record NodeCondition(State state, String message) {
         return Stream.concat(statuses(pod, true).stream(), statuses(pod, false).stream())
                 .map(ContainerStatus::getState)
                 .anyMatch(state -> state != null && (state.getRunning() != null || state.getTerminated() != null));
+    }
+
+    /** The init container for which the pod waits. A sidecar among them goes on running, and is no longer awaited. */
+    public static Optional<ContainerStatus> runningInitContainer(Pod pod) {
+        Set<String> sidecars = pod.getSpec().getInitContainers().stream()
+                .filter(container -> "Always".equals(container.getRestartPolicy()))
+                .map(Container::getName)
+                .collect(Collectors.toSet());
+        return statuses(pod, true).stream()
+                .filter(status -> status.getState() != null && status.getState().getRunning() != null)
+                .filter(status -> !sidecars.contains(status.getName()) || !Boolean.TRUE.equals(status.getStarted()))
+                .findFirst();
     }
 
     /** Whether Elasticsearch has been ready in this pod at some time. It has then been a member of the cluster. */

@@ -4,7 +4,6 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.answer.FailureKind;
@@ -90,7 +89,7 @@ final class Outage {
             return Stream.empty();
         }
         return formerMembers(report)
-                .filter(node -> node.state() == State.Joining && returns(node, report))
+                .filter(node -> returns(node, report))
                 .filter(node -> report.seen().elasticsearch().pollFailure().isPresent()
                         ? node.view().isMasterEligible()
                         : report.isRed() && node.view().holdsShards())
@@ -99,21 +98,36 @@ final class Outage {
                 .stream();
     }
 
-    /** A node that was not asked yet may have ended its start long ago. */
     private static Optional<Finding> slowStart(NodePlan node, ReconcileResult report) {
-        return node.view()
-                .pod()
-                .filter(pod -> report.seen().elasticsearch().ownAnswerOf(pod).isPresent()
-                        || report.wasFound(StatusCheck.SlowStart, Finding.CLUSTER))
-                .flatMap(NodeProcess::of)
-                .flatMap(process -> Timestamps.parse(process.startedAt()))
+        return node.view().pod().flatMap(pod -> switch (node.state()) {
+            case Starting ->
+                NodeCondition.runningInitContainer(pod)
+                        .flatMap(init ->
+                                slowStart(node, init.getState().getRunning().getStartedAt(), " -c " + init.getName()));
+            case Joining ->
+                isKnownToStart(pod, report)
+                        ? NodeProcess.of(pod).flatMap(process -> slowStart(node, process.startedAt(), ""))
+                        : Optional.empty();
+            default -> Optional.empty();
+        });
+    }
+
+    /** A node that was not asked yet may have ended its start long ago. */
+    private static boolean isKnownToStart(Pod pod, ReconcileResult report) {
+        return report.seen().elasticsearch().ownAnswerOf(pod).isPresent()
+                || report.wasFound(StatusCheck.SlowStart, Finding.CLUSTER);
+    }
+
+    private static Optional<Finding> slowStart(NodePlan node, String startedAt, String containerOption) {
+        return Timestamps.parse(startedAt)
                 .map(start -> new Finding(
                         ConditionReason.NoProgress,
                         Finding.CLUSTER,
                         start.plus(SLOWEST_START),
                         node.node() + " has been starting for more than " + SLOWEST_START.toMinutes()
                                 + " minutes, and clients fail meanwhile. See kubectl logs " + node.node()
-                                + ", and check whether its CPU or its volume is too slow"));
+                                + containerOption
+                                + ", and check whether its CPU, its volume or a download is too slow"));
     }
 
     /** What clients notice now. A node that is about to return to a cluster that serves is left out. */

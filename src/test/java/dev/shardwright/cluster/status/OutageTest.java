@@ -85,6 +85,19 @@ class OutageTest extends ReconciledOverTime {
                 .startsWith("True");
     }
 
+    /** The reason ShardsNotAllocated would lead to a Restore over the intact copy. */
+    @ParameterizedTest
+    @CsvSource({"data 2 data, false", "data 2 data, true", "other 3 data, false", "other 3 data, true"})
+    void lostHostOfANodeThatIsBeingRemovedIsNoLossOfShards(String wanted, boolean isEvicted) {
+        Scene scene = Scene.running("master 3 master", "data 3 data", "other 3 data");
+        scene.wants("master 3 master", wanted, wanted.startsWith("data") ? "other 3 data" : "data 0 data")
+                .pod("es-data-2", pod -> isEvicted ? onSilentHost(pod).leaving() : onSilentHost(pod))
+                .answers(a ->
+                        a.without("es-data-2").health(ClusterHealth.Status.RED).shards("logs/0: -"));
+
+        assertThat(afterAMinute(scene)).startsWith("True NoProgress: es-data-2: its host");
+    }
+
     @Test
     void redClusterWithoutAnExplanation() {
         assertThat(afterAMinute(red("logs/0: -"))).startsWith("True ShardsNotAllocated");
@@ -109,6 +122,29 @@ class OutageTest extends ReconciledOverTime {
     void slowStartOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, int time, String stalled) {
         assertThat(afterStartingFor(time, SickScene.dropped().answers(a -> a.health(health))))
                 .startsWith(stalled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "prepare, 180, False Disrupted",
+        "prepare, 240, True NoProgress: es-all-0 has been starting",
+        "fetch-dictionaries, 240, kubectl logs es-all-0 -c fetch-dictionaries"
+    })
+    void initContainerOfTheOnlyNodeHasFourMinutes(String container, int time, String stalled) {
+        reconcile(SickScene.alone(FailureKind.NO_ENDPOINT)
+                .pod("es-all-0", pod -> pod.initRunningSince(container, Reports.ago(time))));
+
+        assertThat(Reports.text(last, "Stalled")).contains(stalled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RED, True NoProgress: es-all-0 has been starting", "YELLOW, False"})
+    void slowInitContainerOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, String stalled) {
+        reconcile(SickScene.dropped()
+                .answers(a -> a.health(health))
+                .pod("es-all-0", pod -> pod.initRunningSince("prepare", Reports.ago(300))));
+
+        assertThat(Reports.text(last, "Stalled")).startsWith(stalled);
     }
 
     @Test
