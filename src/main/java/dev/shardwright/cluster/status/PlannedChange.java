@@ -139,12 +139,15 @@ final class PlannedChange {
                                         .isPresent());
     }
 
-    /** The written plan can be some seconds old, so it may still show the rule that blocked the restart. */
+    /**
+     * The written plan can be some seconds old, so it may still show the rule that blocked the restart. A deleted claim also
+     * causes a restart, but no spec asks for that.
+     */
     private static boolean isRestarted(NodePlan node, NodePlanStatus before) {
         if (node.intent() == Intent.Restart) {
-            return node.isAboutToStop();
+            return node.isAboutToStop() && !node.view().losesVolume();
         }
-        return before.intent() == Intent.Restart;
+        return before.intent() == Intent.Restart && node.view().hasBeenMember();
     }
 
     private static boolean getsRequestedVolume(NodePlan node) {

@@ -104,6 +104,24 @@ class PlannedChangeTest {
     }
 
     @Test
+    void podThatIsDeletedWithItsClaimIsAWarning() {
+        next(five());
+        assertThat(next(five().world(w -> w.deleteClaim("es-data-1"))
+                        .pod("es-data-1", pod -> pod.ready().leaving())))
+                .startsWith("False NodesMissing")
+                .doesNotContain("planned change");
+        assertThat(warnings).contains("NodesMissing");
+    }
+
+    @Test
+    void nodeThatHasLostItsClaimIsAWarning() {
+        next(five().world(w -> w.deleteClaim("es-data-1")));
+        assertThat(next(five().away("es-data-1").withoutClaim("es-data-1")))
+                .startsWith("False NodesMissing")
+                .doesNotContain("planned change");
+    }
+
+    @Test
     void rollingRestartAndALossDuringIt() {
         next(five().changed());
         assertThat(next(five().changed().away("es-data-1"))).startsWith("False NodesMissing: planned change");
