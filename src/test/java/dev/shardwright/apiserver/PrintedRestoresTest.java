@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Restores that {@code why} prints for red indices. Files stand in for the answers of Elasticsearch. */
 class PrintedRestoresTest {
@@ -118,6 +120,18 @@ class PrintedRestoresTest {
                 .contains("is in doubt", "down cannot be read", "It is not known whether")
                 .doesNotContain("kind: Restore");
         assertThat(plugin("snapshots", "b")).containsPattern("s2 .* IN_DOUBT +1 +orders");
+    }
+
+    /** Snapshots share files, so the failed read of one speaks against each of them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"s1", "s2"})
+    void failedReadIsNamedBeforeTheOverwrite(String failed) throws IOException {
+        repository("b", "failedRead: {snapshot: " + failed + "}");
+        red(1, "orders");
+        snapshot(2, OWN, "orders");
+        String why = why();
+        assertThat(why).containsSubsequence("A read of snapshot " + failed, "with rename", "conflict: Overwrite");
+        assertThat(run(why)).hasSize(1);
     }
 
     @Test
