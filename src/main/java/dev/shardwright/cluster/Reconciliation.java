@@ -112,7 +112,7 @@ public final class Reconciliation {
                         opens && status.isEmpty() ? RequeuePolicy.AFTER_OWN_WRITE : WHILE_RECOVERING)
                 .filter(any -> result.awaitsData());
         return Stream.of(
-                        state.requeues().after(result),
+                        state.requeues().after(result, state.statusPace().isRefused()),
                         recovery,
                         disks.filter(Duration::isPositive),
                         background,

@@ -32,11 +32,17 @@ final class RequeuePolicy {
 
     private int failuresInARow;
 
-    /** The time until the next reconcile; empty if only an event can change the result. */
-    Optional<Duration> after(ReconcileResult report) {
+    /**
+     * The time until the next reconcile; empty if only an event can change the result.
+     *
+     * @param isStatusRefused whether the API server refuses the status. A step that follows its record then cannot follow
+     */
+    Optional<Duration> after(ReconcileResult report, boolean isStatusRefused) {
         if (report.failures().isEmpty()) {
             failuresInARow = 0;
-            return reasons(report).stream().min(Duration::compareTo);
+            return reasons(report).stream()
+                    .min(Duration::compareTo)
+                    .map(pause -> isStatusRefused && pause.compareTo(CHANGING) < 0 ? CHANGING : pause);
         }
         if (report.failures().stream().allMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache)) {
             return Optional.of(SOON);

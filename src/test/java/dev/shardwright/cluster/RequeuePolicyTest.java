@@ -37,7 +37,10 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        assertThat(new RequeuePolicy().after(report).filter(Duration.ofSeconds(1)::equals))
+        assertThat(new RequeuePolicy().after(report, false).filter(Duration.ofSeconds(1)::equals))
+                .matches(after -> after.isPresent() == soon);
+        assertThat(new RequeuePolicy().after(report, true).filter(Duration.ofSeconds(10)::equals))
+                .as("while the status is refused, as with the CRD of an earlier release")
                 .matches(after -> after.isPresent() == soon);
     }
 
@@ -96,7 +99,7 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        assertThat(new RequeuePolicy().after(report))
+        assertThat(new RequeuePolicy().after(report, false))
                 .isEqualTo(Optional.ofNullable(pause).map(Duration::ofSeconds));
     }
 
@@ -146,7 +149,7 @@ class RequeuePolicyTest {
                 Optional.empty(),
                 Map.of(),
                 Fixtures.NOW);
-        return new RequeuePolicy().after(report);
+        return new RequeuePolicy().after(report, false);
     }
 
     private static AutoscalingStatus entry(int replicas, String storage) {

@@ -37,6 +37,11 @@ public final class StatusPace {
         return gate.decide(ResourceID.fromResource(cluster), Optional.ofNullable(cluster.getStatus()), next, now);
     }
 
+    /** Whether the last write has failed. */
+    public boolean isRefused() {
+        return refusalsInARow > 0;
+    }
+
     void written() {
         refusalsInARow = 0;
     }
