@@ -15,7 +15,7 @@ patches:
     - {op: remove, path: /spec/nodePools/0}
     - {op: replace, path: /spec/nodePools/0/replicas, value: 3}
     - {op: add, path: /spec/nodePools/0/roles/-, value: master}
-    - {op: add, path: /spec/update/trial, value: Never}
+    - {op: add, path: /spec/update, value: {trial: Never}}
 # Only the logs of this namespace. The nodes of dev/cluster share one host, so each has its own folders there.
 - patch: |
     apiVersion: apps/v1
