@@ -1838,8 +1838,10 @@ spec:
                 \ ' + oldSelf.status.upgradeSnapshot.snapshot + ' in SnapshotRepository\
                 \ ' + oldSelf.status.upgradeSnapshot.repository + ' has the data of\
                 \ ' + oldSelf.status.upgradeSnapshot.from + ' from ' + oldSelf.status.upgradeSnapshot.startedAt\
-                \ : '') + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version\
-                \ and, for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'"
+                \ + (has(oldSelf.status.upgradeSnapshot.message) ? '. It may not be\
+                \ usable: see status.upgradeSnapshot.message' : '') : '') + '. See\
+                \ docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version and,\
+                \ for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'"
               rule: "self.spec.version == oldSelf.spec.version || !has(oldSelf.status)\
                 \ || !has(oldSelf.status.version) || !oldSelf.status.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
                 \ || !self.spec.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\

@@ -44,11 +44,7 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
 
     @Test
     void templateWaitsForTheSnapshotWhichTheRefusalOfADowngradeNames() {
-        Map<String, String> labels = new HashMap<>(Labels.ofClaim(LONGEST_NAME));
-        labels.putAll(Map.of(Labels.POOL, "a", Labels.CLUSTER_UUID, Fixtures.UUID, Labels.MASTER_ELIGIBLE, "true"));
-        keepClaim("data-" + POOL + "-0", labels);
-        create(LONGEST_NAME, spec("8.19.4"));
-        patiently().until(() -> statefulSet(POOL) != null);
+        createWithData(spec("8.19.4"));
 
         update(LONGEST_NAME, spec("8.19.21").replace("replicas: 1", "replicas: 2"));
         patiently().untilAsserted(() -> assertThat(
@@ -86,6 +82,44 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
                 .hasMessageContaining("Snapshot " + status().snapshot()
                         + " in SnapshotRepository backups has the data of 8.19.4 from " + status().startedAt()
                         + ". See docs/upgrade-elasticsearch.md");
+
+        editStatus(snapshot, taken -> UpgradeFixtures.end(taken, "SnapshotLost", Timestamps.created(taken)));
+        patiently().until(() -> status().message() != null);
+        assertThatThrownBy(() -> update(LONGEST_NAME, spec("8.19.4")))
+                .hasMessageContaining("It may not be usable: see status.upgradeSnapshot.message");
+    }
+
+    @Test
+    void heldUpgradeSaysThatItWithholdsACorrectedKey() {
+        String keys = "secureSettings: [{secretName: keys}]\n";
+        applyKey("wrong");
+        createWithData(spec("8.19.4") + keys);
+        update(LONGEST_NAME, spec("8.19.21") + keys);
+        patiently().untilAsserted(() -> assertThat(
+                        condition(LONGEST_NAME, "Stalled").getMessage())
+                .contains("Correct this, and the upgrade continues"));
+
+        applyKey("corrected");
+        patiently().untilAsserted(() -> assertThat(
+                        condition(LONGEST_NAME, "Stalled").getMessage())
+                .contains("do not get the changed keys", "spec.version back to 8.19.4")
+                .doesNotContain("the upgrade continues"));
+    }
+
+    private void applyKey(String value) {
+        client.resource(
+                        "apiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {s3.client.default.secret_key: %s}"
+                                .formatted(value))
+                .inNamespace(namespace)
+                .serverSideApply();
+    }
+
+    private void createWithData(String spec) {
+        Map<String, String> labels = new HashMap<>(Labels.ofClaim(LONGEST_NAME));
+        labels.putAll(Map.of(Labels.POOL, "a", Labels.CLUSTER_UUID, Fixtures.UUID, Labels.MASTER_ELIGIBLE, "true"));
+        keepClaim("data-" + POOL + "-0", labels);
+        create(LONGEST_NAME, spec);
+        patiently().until(() -> statefulSet(POOL) != null);
     }
 
     private UpgradeSnapshotStatus status() {

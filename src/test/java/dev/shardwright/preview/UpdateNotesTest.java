@@ -6,6 +6,7 @@ import static dev.shardwright.preview.PreviewFiles.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,21 @@ class UpdateNotesTest {
         assertThat(output(old, "9.5.3", "9.5.4"))
                 .contains(expected, "8 of 8 nodes restart", "#go-back-to-the-earlier-version");
         assertThat(output(old, "heap: 4Gi", "heap: 8Gi")).doesNotContain(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', the upgrade goes on without a Snapshot", "snapshotBeforeUpgrade: true, the upgrade stalls"})
+    void repositoryThatComesWithTheUpgradeMayNeverGetReady(String update, String expected) {
+        String old = cluster("update: {" + update + "}");
+        String repository = resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
+        String readOnly = repository.replace("gcs:", "readOnly: true, gcs:").replace("{name: r}", "{name: old}");
+        for (String before : List.of(old, old + readOnly)) {
+            assertThat(compare(folder, before, before.replace("9.5.3", "9.5.4") + repository)
+                            .output()
+                            .replaceAll("\\s+", " "))
+                    .contains(expected, "Apply the repository in an earlier change")
+                    .doesNotContain("is taken first");
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.UpgradeFixtures;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.TrialPod;
@@ -127,6 +128,7 @@ class UpgradeSnapshotStoriesTest {
         story(d -> {
             d.apply(upgrade(POOLS, REQUIRED));
             awaitSnapshot(d, 1);
+            start(d);
             d.apply(spec(POOLS));
             d.await("the end of the wait", world -> status(d) == null);
             end(d, "Completed");
@@ -159,6 +161,7 @@ class UpgradeSnapshotStoriesTest {
         story(d -> {
             d.apply(upgrade(POOLS, NOT_SET));
             awaitSnapshot(d, 1);
+            start(d);
             loseStatus(d);
             awaitSnapshot(d, 2);
             end(d, "Completed");
@@ -213,6 +216,16 @@ class UpgradeSnapshotStoriesTest {
 
     private static void awaitSnapshot(ScriptRunner d, int number) {
         d.await("Snapshot number " + number, world -> snapshots(d).size() == number);
+    }
+
+    /** A Snapshot that has not started is deleted when no upgrade waits for it. */
+    private static void start(ScriptRunner d) {
+        d.world().store().update(snapshots(d).getLast(), UpgradeSnapshotStoriesTest::started);
+    }
+
+    private static Snapshot started(Snapshot snapshot) {
+        snapshot.setStatus(SnapshotStatus.none().toBuilder().uuid("started").build());
+        return snapshot;
     }
 
     private static void end(ScriptRunner d, String reason) {

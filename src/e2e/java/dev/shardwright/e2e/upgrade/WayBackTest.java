@@ -83,7 +83,7 @@ class WayBackTest {
         takeSnapshot("after-the-upgrade");
         List<String> files = minio.objects("my-backups", "search/ind");
 
-        String[] snapshot = page.run(".status.upgradeSnapshot.snapshot").split(" ", -1);
+        String[] snapshot = page.run(".status.upgradeSnapshot.snapshot").strip().split(" ", -1);
         assertThat(snapshot).endsWith("Taken", AVAILABLE.major(8));
         assertThatThrownBy(() -> namespace.apply(ClusterManifest.of(search).withVersion(AVAILABLE.major(8))))
                 .hasMessageContaining("upgrade-elasticsearch.md");

@@ -27,8 +27,7 @@ final class UpgradeFindings {
                             ConditionReason.UpgradeBlocked,
                             Finding.CLUSTER,
                             FIELD + " is true, and the upgrade to " + status.to() + " has no snapshot: " + cause(status)
-                                    + ". Correct this, and the upgrade continues. If that needs new pods, first set"
-                                    + " spec.version back to " + status.from() + ". To upgrade without a way back, set "
+                                    + wayOut(report, status) + ". To upgrade without a way back, set "
                                     + FIELD + ": false" + exposure(report, status) + PAGE));
         }
         return upgrade.status().filter(status -> upgrade.holds() && status.since() != null).stream()
@@ -57,6 +56,15 @@ final class UpgradeFindings {
                 ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
                         + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
                 : Optional.empty();
+    }
+
+    /** Changed keys need new pods, and those wait for the snapshot. */
+    private static String wayOut(ReconcileResult report, UpgradeSnapshotStatus status) {
+        String revert = "set spec.version back to " + status.from();
+        return report.credentials().changesKeystore(report.cluster())
+                ? ". The nodes do not get the changed keys during this wait. If the snapshot needs them, " + revert
+                        + ", wait until the repository is ready, and upgrade again"
+                : ". Correct this, and the upgrade continues. If that needs new pods or keys, first " + revert;
     }
 
     private static String exposure(ReconcileResult report, UpgradeSnapshotStatus status) {

@@ -13,13 +13,15 @@ import java.util.List;
 public final class UpdateNotes {
     private UpdateNotes() {}
 
-    public static List<String> of(Forecast forecast, List<SnapshotRepository> repositories) {
+    /** @param earlier the repositories of the cluster before the change */
+    public static List<String> of(
+            Forecast forecast, List<SnapshotRepository> earlier, List<SnapshotRepository> repositories) {
         ElasticCluster cluster = forecast.cluster();
         List<String> notes = new ArrayList<>();
         PendingUpgrade.of(cluster, forecast.seen()).ifPresent(upgrade -> {
             notes.add("Elasticsearch is upgraded from " + upgrade.from() + " to " + upgrade.to()
                     + ". Only a snapshot leads back: docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version");
-            notes.add(snapshot(cluster, repositories));
+            notes.add(snapshot(cluster, earlier, repositories));
         });
         long seconds = (forecast.with(Intent.Restart).count() - 1)
                 * cluster.getSpec().update().minReadySecondsOrZero();
@@ -29,23 +31,30 @@ public final class UpdateNotes {
         return notes;
     }
 
-    private static String snapshot(ElasticCluster cluster, List<SnapshotRepository> repositories) {
+    private static String snapshot(
+            ElasticCluster cluster, List<SnapshotRepository> earlier, List<SnapshotRepository> repositories) {
         Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
         String none =
                 Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
         if (Boolean.FALSE.equals(wanted)) {
             return none + "spec.update.snapshotBeforeUpgrade is false";
         }
-        return switch (UpgradeSnapshotPlanner.choice(cluster, repositories)) {
-            case UpgradeSnapshotRule.NoRepository() ->
-                none + "no writable SnapshotRepository of this cluster was found";
-            // Files do not show whether a repository is ready.
-            case UpgradeSnapshotRule.Unusable(String why)
-            when repositories.stream().anyMatch(repository -> repository.getStatus() != null) -> none + why;
-            default ->
-                wanted == null
-                        ? "a Snapshot of the whole cluster is taken first. If its repository is not ready, or it fails, the upgrade goes on without it"
-                        : "no node is upgraded before a Snapshot of the whole cluster has succeeded";
-        };
+        UpgradeSnapshotRule choice = UpgradeSnapshotPlanner.choice(cluster, repositories);
+        if (choice instanceof UpgradeSnapshotRule.NoRepository) {
+            return none + "no writable SnapshotRepository of this cluster was found";
+        }
+        if (UpgradeSnapshotPlanner.choice(cluster, earlier) instanceof UpgradeSnapshotRule.NoRepository) {
+            return "the cluster has no writable SnapshotRepository yet. If the new one needs keys, a certificate authority"
+                    + " or a volume on the nodes, "
+                    + (wanted == null ? "the upgrade goes on without a Snapshot" : "the upgrade stalls")
+                    + ". Apply the repository in an earlier change";
+        }
+        if (choice instanceof UpgradeSnapshotRule.Unusable(String why)
+                && !UpgradeSnapshotPlanner.awaitsRepository(repositories)) {
+            return none + why;
+        }
+        return wanted == null
+                ? "a Snapshot of the whole cluster is taken first. If its repository is not ready, or it fails, the upgrade goes on without it"
+                : "no node is upgraded before a Snapshot of the whole cluster has succeeded";
     }
 }

@@ -92,7 +92,8 @@ record ClusterReports(Instant now) {
             report.addBlocked(pools.list().stream().map(PoolChange::whilePaused));
             return;
         }
-        report.addNotes(UpdateNotes.of(after.forecast(), after.source().repositories()));
+        report.addNotes(UpdateNotes.of(
+                after.forecast(), before.source().repositories(), after.source().repositories()));
         addNotes(old, after.effective().getSpec(), report.pools(pools.list()));
         if (!before.keystore().generation().equals(after.keystore().generation())) {
             report.addUnchecked("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD). By default it"

@@ -82,7 +82,7 @@ final class ClusterPreview {
                 findings);
         describeSecrets(secrets, current, changed);
         if (findings.problems().isEmpty()) {
-            findings.addNotes(UpdateNotes.of(changed, after.repositories()));
+            findings.addNotes(UpdateNotes.of(changed, before.orElse(after).repositories(), after.repositories()));
         }
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);

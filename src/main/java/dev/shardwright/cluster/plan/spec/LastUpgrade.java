@@ -34,12 +34,9 @@ final class LastUpgrade {
                         status -> status.state() == State.Pending ? ended(status, newest) : status)
                 .or(() -> newest)
                 .map(status -> status.state() == State.Taken ? checked(status, snapshots) : status);
-        // It would have data of the new version, under a name that promises the earlier one.
-        Optional<Snapshot> tooLate = stored.filter(status -> status.state() != State.Taken).stream()
-                .flatMap(status -> snapshots.attempts(s.cluster(), status).stream())
-                .filter(snapshot -> !snapshot.hasFinished()
-                        && (snapshot.getStatus() == null || snapshot.getStatus().uuid() == null))
-                .findFirst();
+        // It could get data of a new version, under a name that promises the earlier one.
+        Optional<Snapshot> tooLate =
+                s.bootstrap().uuid().stream().flatMap(snapshots::notStartedOf).findFirst();
         return new UpgradeHold(last, false, false, Optional.empty(), tooLate, Optional.empty());
     }
 
@@ -47,9 +44,10 @@ final class LastUpgrade {
     static String wayBack(ElasticCluster cluster) {
         return stored(cluster)
                         .filter(status -> status.state() == State.Taken)
-                        .map(status ->
-                                ". Snapshot " + status.snapshot() + " in SnapshotRepository " + status.repository()
-                                        + " has the data of " + status.from() + " from " + status.startedAt())
+                        .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository "
+                                + status.repository()
+                                + " has the data of " + status.from() + " from " + status.startedAt()
+                                + (status.message() == null ? "" : ". It may not be usable: " + status.message()))
                         .orElse("")
                 + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
                 + " and, for the Snapshots of all upgrades, kubectl get essnap -l " + Labels.BEFORE_UPGRADE_OF;

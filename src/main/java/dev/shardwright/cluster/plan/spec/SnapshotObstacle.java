@@ -67,17 +67,19 @@ record SnapshotObstacle(String message, boolean lasts) {
 
     private static Optional<SnapshotObstacle> ofRepositories(
             PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
-        List<SnapshotRepository> writable =
-                repositories.stream().filter(r -> !r.getSpec().readOnly()).toList();
         if (choice instanceof UpgradeSnapshotRule.Unusable(String why)) {
-            return obstacle(why, !hasStartingNode(s) && writable.stream().noneMatch(SnapshotObstacle::isBeingChecked));
+            return obstacle(why, !hasStartingNode(s) && !checksRepository(repositories));
         }
-        return writable.stream()
+        return repositories.stream()
                 .filter(SnapshotObstacle::wasEdited)
                 .map(repository -> repository.getMetadata().getName())
                 .filter(name -> choice.equals(new UpgradeSnapshotRule.Take(name)))
                 .findFirst()
                 .flatMap(name -> obstacle("the change of SnapshotRepository " + name + " is not checked yet", false));
+    }
+
+    static boolean checksRepository(List<SnapshotRepository> repositories) {
+        return repositories.stream().anyMatch(r -> !r.getSpec().readOnly() && isBeingChecked(r));
     }
 
     /** Keys that the nodes load at their next start never arrive, because that start waits for the snapshot. */

@@ -14,6 +14,7 @@ import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -70,12 +71,31 @@ public final class UpgradeSnapshotPlanner {
 
     /** Where a snapshot would be taken now. The repository of spec.restoreFrom comes first. */
     public static UpgradeSnapshotRule choice(ElasticCluster cluster, List<SnapshotRepository> repositories) {
+        return choice(cluster, repositories, List.of());
+    }
+
+    /** A repository can be ready and still refuse a snapshot, so each further attempt goes where the fewest were made. */
+    private static UpgradeSnapshotRule choice(
+            ElasticCluster cluster, List<SnapshotRepository> repositories, List<Snapshot> attempts) {
         RestoreFrom from = cluster.getSpec().restoreFrom();
+        Comparator<SnapshotRepository> leastTried = Comparator.comparingLong(
+                repository -> countIn(repository.getMetadata().getName(), attempts));
         return UpgradeSnapshotRule.decide(
                 Optional.empty(),
                 repositories.stream()
-                        .sorted(Comparator.comparing(repository -> from == null || !from.names(repository)))
+                        .sorted(leastTried.thenComparing(repository -> from == null || !from.names(repository)))
                         .toList());
+    }
+
+    private static long countIn(String repository, List<Snapshot> attempts) {
+        return attempts.stream()
+                .filter(attempt -> attempt.getSpec().repositoryRef().name().equals(repository))
+                .count();
+    }
+
+    /** Whether a writable repository can become ready without a user or a restart. */
+    public static boolean awaitsRepository(List<SnapshotRepository> repositories) {
+        return SnapshotObstacle.checksRepository(repositories);
     }
 
     private boolean isOutdated(UpgradeSnapshotStatus status) {
@@ -119,12 +139,19 @@ public final class UpgradeSnapshotPlanner {
 
     private UpgradeHold running(Snapshot snapshot, String name) {
         if (Conditions.isTrue(snapshot, "Stalled")) {
-            return impossible(name + " is stalled: "
-                    + Conditions.find(snapshot, "Stalled").orElseThrow().getMessage());
+            Condition stalled = Conditions.find(snapshot, "Stalled").orElseThrow();
+            return hasUntriedRepository()
+                    ? start(Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()))
+                    : impossible(name + " is stalled: " + stalled.getMessage());
         }
         return s.now().isAfter(Timestamps.created(snapshot).plus(LONGEST_RUN))
                 ? impossible(name + " has not ended in " + LONGEST_RUN.toHours() + " hours")
                 : waiting(name + " saves the cluster");
+    }
+
+    private boolean hasUntriedRepository() {
+        return choice(s.cluster(), snapshots.repositories(), attempts) instanceof UpgradeSnapshotRule.Take(String name)
+                && countIn(name, attempts) == 0;
     }
 
     private UpgradeHold retry(Snapshot failed, String why) {
@@ -143,7 +170,7 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeHold start(Instant due) {
-        UpgradeSnapshotRule choice = choice(s.cluster(), snapshots.repositories());
+        UpgradeSnapshotRule choice = choice(s.cluster(), snapshots.repositories(), attempts);
         Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.repositories());
         // An optional snapshot is given up only at its turn, because the obstacle can end until then.
         if (obstacle.filter(SnapshotObstacle::lasts).isPresent()

@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -49,12 +50,23 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     /** The successful ones, the newest first. An earlier cluster with the same name has another UUID. */
     Stream<UpgradeSnapshotStatus> takenOf(String uuid) {
         return all.reversed().stream()
-                .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded")
-                        && Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid))))
+                .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded") && isOf(uuid, snapshot))
                 .map(snapshot -> describe(snapshot, UpgradeSnapshotStatus.State.Taken)
                         .from(Labels.annotation(snapshot, Labels.UPGRADE_FROM).orElse(null))
                         .to(Labels.annotation(snapshot, Labels.UPGRADE_TO).orElse(null))
                         .build());
+    }
+
+    /** A copy from a backup of the resources has no status either, but it is about to find its snapshot. */
+    Stream<Snapshot> notStartedOf(String uuid) {
+        return all.stream()
+                .filter(snapshot -> isOf(uuid, snapshot) && !Origin.isCopy(snapshot) && !snapshot.hasFinished())
+                .filter(snapshot ->
+                        snapshot.getStatus() == null || snapshot.getStatus().uuid() == null);
+    }
+
+    private static boolean isOf(String uuid, Snapshot snapshot) {
+        return Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid)));
     }
 
     /** Only a snapshot that is a way back is shown with its name in the repository. */

@@ -14,6 +14,7 @@ import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -26,6 +27,9 @@ import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Labels;
+import dev.shardwright.kubernetes.Origin;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,6 +160,45 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @Test
+    void failedSnapshotIsRepeatedInAnotherRepository() {
+        repositories = List.of(repository("spare", READY), repository("backups", READY));
+        Scene scene = upgrade().with("restoreFrom: {repositoryRef: {name: backups}}");
+        settle(scene);
+        end(snapshots.getLast(), "Failed", NOW.minusSeconds(61));
+        settle(scene);
+        assertThat(repositoriesOfAttempts()).containsExactly("backups", "spare");
+    }
+
+    @Test
+    void stalledSnapshotIsReplacedOnceInEachOtherRepository() {
+        repositories = List.of(repository("backups", READY), repository("spare", READY));
+        settle(upgrade());
+        stall(snapshots.getLast());
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        stall(snapshots.getLast());
+        assertImpossible(upgrade(), "is stalled");
+        assertThat(repositoriesOfAttempts()).containsExactly("backups", "spare");
+    }
+
+    /** It could start during a later upgrade, and save that version under a name that promises the earlier one. */
+    @Test
+    void revertCancelsASnapshotThatHasNotStarted() {
+        settle(upgrade());
+        assertThat(settle(upgrade().version(OLD, OLD)).actions())
+                .contains(new KubernetesAction.CancelSnapshot(snapshots.getLast()));
+    }
+
+    @Test
+    void snapshotThatComesBackWithoutItsStatusIsNotCancelled() {
+        settle(upgrade());
+        ObjectMeta copy = snapshots.getLast().getMetadata();
+        copy.setUid("new");
+        copy.getAnnotations().putAll(Origin.annotation(snapshots.getLast(), "original"));
+        status = null;
+        assertThat(settle(upgrade().version(NEW, NEW)).upgrade().cancel()).isEmpty();
+    }
+
+    @Test
     void snapshotThatHangsIsGivenUpAndDoesNotStartLater() {
         settle(upgrade());
         snapshots
@@ -250,6 +293,26 @@ class UpgradeSnapshotPlannerTest {
         assertThat(settle(upgrade().version(NEW, OLD)).problems().getFirst().message())
                 .contains(name, "SnapshotRepository backups", "2026-05-01T11:59:55Z", "docs/upgrade-elasticsearch.md");
         assertThat(status.message()).contains("was deleted");
+    }
+
+    @Test
+    void refusalOfADowngradeHasTheEvidenceAgainstTheSnapshot() {
+        succeed();
+        end(snapshots.getLast(), "SnapshotLost", NOW);
+        assertThat(settle(upgrade().version(NEW, OLD)).problems().getFirst().message())
+                .contains("says SnapshotLost");
+    }
+
+    private List<String> repositoriesOfAttempts() {
+        return snapshots.stream()
+                .map(snapshot -> snapshot.getSpec().repositoryRef().name())
+                .toList();
+    }
+
+    private static void stall(Snapshot snapshot) {
+        snapshot.setStatus(SnapshotStatus.none().toBuilder()
+                .conditions(List.of(new Condition(NOW.toString(), "wrong key", 1L, "WrongKey", "True", "Stalled")))
+                .build());
     }
 
     private void assertImpossible(Scene scene, String cause) {
