@@ -828,8 +828,7 @@ spec:
                           size:
                             description: "Size of each node's volume, for example\
                               \ 100Gi. It can be increased. It can be reduced only\
-                              \ to take back an increase that the volumes have not\
-                              \ reached."
+                              \ to revert an increase that the volumes have not reached."
                             maxLength: 30
                             type: string
                             x-kubernetes-validations:

@@ -185,7 +185,7 @@ spec:
                             size:
                               description: "Size of each node's volume, for example\
                                 \ 100Gi. It can be increased. It can be reduced only\
-                                \ to take back an increase that the volumes have not\
+                                \ to revert an increase that the volumes have not\
                                 \ reached."
                               maxLength: 30
                               type: string

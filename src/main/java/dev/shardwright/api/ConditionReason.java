@@ -102,7 +102,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "the storage driver cannot enlarge a volume to `storage.size`; the message quotes it",
-            "correct the cause, or [take the size back](volumes.md#volumes-that-do-not-grow)"),
+            "correct the cause, or [revert the size](volumes.md#volumes-that-do-not-grow)"),
     VolumeModificationFailed(
             Stalled,
             "True",

@@ -19,7 +19,7 @@ public record Storage(
                 value = "isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",
                 message = "storage.size must be a positive quantity, for example 100Gi")
         @JsonPropertyDescription("Size of each node's volume, for example 100Gi. It can be increased. It can be reduced"
-                + " only to take back an increase that the volumes have not reached.")
+                + " only to revert an increase that the volumes have not reached.")
         String size,
 
         @Size(max = 253)

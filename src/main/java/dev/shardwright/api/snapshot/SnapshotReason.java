@@ -554,7 +554,7 @@ public enum SnapshotReason implements Reason {
             Restore,
             "False",
             "Elasticsearch could not restore a shard, or an index was deleted. Restored indices are kept, and their"
-                    + " settings are set back",
+                    + " settings are reverted",
             "see the message, and create a new Restore"),
     IndexOriginUnknown(
             AtOnce,
@@ -688,7 +688,7 @@ public enum SnapshotReason implements Reason {
             Restore,
             "Unknown",
             "`status.record` was changed or removed",
-            "the message says which settings you must set back yourself"),
+            "the message says which settings you must revert yourself"),
     IndexReopened(
             Later,
             Restore,
@@ -700,13 +700,13 @@ public enum SnapshotReason implements Reason {
             Never,
             row(Restore, "Unknown", "Elasticsearch is restoring the shards"),
             row(Migration, "Unknown", "restoring the first snapshot on the target and comparing the documents")),
-    PuttingBack(Never, Restore, "Unknown", "the settings of the indices are set back"),
+    PuttingBack(Never, Restore, "Unknown", "the settings of the indices are reverted"),
     DeletionPending(
             AtOnce,
             Restore,
             "False",
             "the Restore is being deleted, but the cluster does not answer, so the settings of the indices cannot be"
-                    + " set back yet",
+                    + " reverted yet",
             "see the message"),
     Switched(Never, Migration, "True", "the application uses the target. Writes to the source stay blocked"),
     Snapshotting(Never, Migration, "Unknown", "taking the first snapshot on the source"),
