@@ -127,7 +127,7 @@ public final class UpgradeSnapshotPlanner {
         if (attempts.isEmpty()) {
             return start(since.orElse(s.now()));
         }
-        Snapshot last = attempts.getLast();
+        Snapshot last = decisiveAttempt();
         String name = Names.withKind(last);
         return switch (snapshots.stateOf(last)) {
             case UpgradeSnapshotRule.Taken() -> isOld(end(last)) ? renewal() : result(status(State.Taken, null));
@@ -135,6 +135,14 @@ public final class UpgradeSnapshotPlanner {
             case UpgradeSnapshotRule.NotTrusted(String why) -> retry(last, name + " may not be usable: " + why);
             default -> running(last, name);
         };
+    }
+
+    /** An attempt that was stalled can still succeed after the next one has begun. */
+    private Snapshot decisiveAttempt() {
+        return attempts.reversed().stream()
+                .filter(attempt -> snapshots.stateOf(attempt) instanceof UpgradeSnapshotRule.Taken)
+                .findFirst()
+                .orElse(attempts.getLast());
     }
 
     private UpgradeHold running(Snapshot snapshot, String name) {
@@ -266,7 +274,7 @@ public final class UpgradeSnapshotPlanner {
     private UpgradeSnapshotStatus status(State state, String message) {
         return (attempts.isEmpty()
                         ? UpgradeSnapshotStatusBuilder.builder().state(state)
-                        : UpgradeSnapshots.describe(attempts.getLast(), state))
+                        : UpgradeSnapshots.describe(decisiveAttempt(), state))
                 .from(upgrade.from().toString())
                 .to(upgrade.to().toString())
                 .since(Timestamps.text(since.orElse(s.now())))

@@ -58,8 +58,9 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     }
 
     /** A copy from a backup of the resources has no status either, but it is about to find its snapshot. */
-    Stream<Snapshot> notStartedOf(String uuid) {
+    Stream<Snapshot> notStartedOf(ElasticCluster cluster, String uuid) {
         return all.stream()
+                .filter(snapshot -> snapshot.getMetadata().getName().startsWith(prefix(cluster)))
                 .filter(snapshot -> isOf(uuid, snapshot) && !Origin.isCopy(snapshot) && !snapshot.hasFinished())
                 .filter(snapshot ->
                         snapshot.getStatus() == null || snapshot.getStatus().uuid() == null);
@@ -104,8 +105,12 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
         return snapshot;
     }
 
+    private static String prefix(ElasticCluster cluster) {
+        return cluster.getMetadata().getName() + "-before-";
+    }
+
     private static String firstName(ElasticCluster cluster, UpgradeSnapshotStatus status) {
-        return cluster.getMetadata().getName() + "-before-" + status.to() + "-"
+        return prefix(cluster) + status.to() + "-"
                 + Digest.shortOf(List.of(cluster.getMetadata().getUid(), status.since()));
     }
 }

@@ -178,6 +178,17 @@ class UpgradeSnapshotPlannerTest {
         stall(snapshots.getLast());
         assertImpossible(upgrade(), "is stalled");
         assertThat(repositoriesOfAttempts()).containsExactly("backups", "spare");
+
+        end(snapshots.getFirst(), "Completed", NOW);
+        assertThat(settle(upgrade().with(REQUIRED)).upgrade().holds()).isFalse();
+        assertThat(status.repository()).isEqualTo("backups");
+    }
+
+    @Test
+    void snapshotOfAUserWithCopiedLabelsIsNotCancelled() {
+        settle(upgrade());
+        snapshots.getLast().getMetadata().setName("my-own");
+        assertThat(settle(upgrade().version(OLD, OLD)).upgrade().cancel()).isEmpty();
     }
 
     /** It could start during a later upgrade, and save that version under a name that promises the earlier one. */
