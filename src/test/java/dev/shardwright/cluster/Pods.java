@@ -231,6 +231,25 @@ public final class Pods {
         return waiting("PodInitializing", null, 0, null);
     }
 
+    /** An init container that goes on running beside the others. */
+    public Pods sidecar(String container, String since, boolean hasStarted) {
+        pod.editSpec()
+                .addNewInitContainer()
+                .withName(container)
+                .withRestartPolicy("Always")
+                .endInitContainer()
+                .endSpec();
+        status.addToInitContainerStatuses(new ContainerStatusBuilder()
+                .withName(container)
+                .withRestartCount(0)
+                .withStarted(hasStarted)
+                .withNewState()
+                .withNewRunning(since)
+                .endState()
+                .build());
+        return this;
+    }
+
     /** Elasticsearch ran until the Kubernetes node was restarted. Since then, an init container crashes. */
     public Pods initCrashingAfterReboot(String container) {
         status.addToInitContainerStatuses(

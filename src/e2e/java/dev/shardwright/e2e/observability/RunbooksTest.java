@@ -73,8 +73,8 @@ class RunbooksTest {
         set("indices.breaker.total.limit", "\"5%\"");
         manifest = manifest.putInPool("node", "config", "{search.max_buckets: 20000}");
         cluster.namespace().apply(manifest);
-        String message = cluster.awaitStalledMessage("delete pod", Duration.ofMinutes(1))
-                .getMessage();
+        String message =
+                cluster.awaitStalledMessage("delete pod", Duration.ofMinutes(1)).getMessage();
         assertThat(message).contains("Data too large");
         Command.run(message.substring(message.indexOf("kubectl")).split(" ", -1));
         cluster.awaitSettled(A_FEW_NODES);

@@ -44,8 +44,9 @@ final class CacheTrimmer {
 
     /**
      * There are more pods than other objects, and the spec is the largest part of a pod. Only what the operator reads
-     * is kept: the Kubernetes node, and the names, images, readiness probes and memory limits of containers. Of the files in its
-     * annotations, it shares two with its StatefulSet. The operator never writes a pod back.
+     * is kept: the Kubernetes node, which init containers are sidecars, and the names, images, readiness probes and memory
+     * limits of containers. Of the files in its annotations, it shares two with its StatefulSet. The operator never
+     * writes a pod back.
      */
     private void trimPod(Pod pod) {
         if (pod.getMetadata().getAnnotations() != null) {
@@ -56,6 +57,13 @@ final class CacheTrimmer {
         PodSpec whole = pod.getSpec();
         pod.setSpec(new PodSpecBuilder()
                 .withNodeName(whole.getNodeName())
+                .withInitContainers(whole.getInitContainers().stream()
+                        .filter(container -> container.getRestartPolicy() != null)
+                        .map(sidecar -> new ContainerBuilder()
+                                .withName(sidecar.getName())
+                                .withRestartPolicy(sidecar.getRestartPolicy())
+                                .build())
+                        .toList())
                 .withContainers(whole.getContainers().stream()
                         .map(CacheTrimmer::trimPod)
                         .toList())

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.resources.SuspendedPod;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -102,6 +103,7 @@ final class Outage {
         return node.view().pod().flatMap(pod -> switch (node.state()) {
             case Starting ->
                 NodeCondition.runningInitContainer(pod)
+                        .filter(init -> !SuspendedPod.NAME.equals(init.getName()))
                         .flatMap(init ->
                                 slowStart(node, init.getState().getRunning().getStartedAt(), " -c " + init.getName()));
             case Joining ->

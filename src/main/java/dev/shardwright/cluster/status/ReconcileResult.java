@@ -323,8 +323,8 @@ public record ReconcileResult(
     /** The missing nodes, and former members that are to be removed but have not ended yet. Their volumes can have shards. */
     List<NodePlan> away() {
         Stream<NodePlan> unwanted = plan.nodes().stream()
-                .filter(n ->
-                        !isWanted(n) && n.state() != State.Member && n.view().hasBeenMember())
+                .filter(n -> !isWanted(n) && n.view().hasBeenMember())
+                .filter(n -> n.state() != State.Member && n.view().member().isEmpty())
                 .filter(n -> n.view().pod().isPresent() || !n.isAboutToStop());
         return Stream.concat(missing().stream(), unwanted).toList();
     }

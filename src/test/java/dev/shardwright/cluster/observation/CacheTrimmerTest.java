@@ -3,11 +3,14 @@ package dev.shardwright.cluster.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.resources.Revision;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -17,6 +20,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CacheTrimmerTest {
     @Test
@@ -63,6 +68,21 @@ class CacheTrimmerTest {
         assertThat(container.getImage()).isEqualTo("elasticsearch:8.19.21");
         assertThat(container.getReadinessProbe().getPeriodSeconds()).isEqualTo(3);
         assertThat(container.getVolumeMounts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, prepare", "false, proxy"})
+    void keepsWhatTellsASidecarFromAnAwaitedInitContainer(boolean hasStarted, String awaited) {
+        String time = Fixtures.NOW.toString();
+        Pod pod = Pods.of(Fixtures.cluster(), "data", 0)
+                .sidecar("proxy", time, hasStarted)
+                .initRunningSince("prepare", time)
+                .build();
+
+        new CacheTrimmer().apply(pod);
+
+        assertThat(NodeCondition.runningInitContainer(pod).map(ContainerStatus::getName))
+                .contains(awaited);
     }
 
     @Test

@@ -98,6 +98,16 @@ class OutageTest extends ReconciledOverTime {
         assertThat(afterAMinute(scene)).startsWith("True NoProgress: es-data-2: its host");
     }
 
+    /** A node whose removal is registered closes its readiness port, and still serves. */
+    @Test
+    void drainingNodeThatIsUnreadyIsNotAway() {
+        reconcile(Scene.running("master 3 master", "data 3 data")
+                .wants("master 3 master", "data 2 data")
+                .pod("es-data-2", SickScene::noLongerReady));
+
+        assertThat(last.away()).isEmpty();
+    }
+
     @Test
     void redClusterWithoutAnExplanation() {
         assertThat(afterAMinute(red("logs/0: -"))).startsWith("True ShardsNotAllocated");
@@ -127,6 +137,7 @@ class OutageTest extends ReconciledOverTime {
     @ParameterizedTest
     @CsvSource({
         "prepare, 180, False Disrupted",
+        "suspended, 3600, False Disrupted",
         "prepare, 240, True NoProgress: es-all-0 has been starting",
         "fetch-dictionaries, 240, kubectl logs es-all-0 -c fetch-dictionaries"
     })

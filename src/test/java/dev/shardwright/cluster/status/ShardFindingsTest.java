@@ -73,7 +73,7 @@ class ShardFindingsTest extends ReconciledOverTime {
     void lossStaysReportedUntilElasticsearchHasDecidedAgain() {
         Scene unexplained = Scene.running("master 3 master", "data 2 data")
                 .answers(a -> a.shards("logs/0: -").health(Status.RED));
-        for (Scene undecided : List.of(red("awaiting_info", Map.of(), Optional.empty(), 40), unexplained)) {
+        for (Scene undecided : List.of(asking(), unexplained)) {
             reconcile(lost());
             reconcile(undecided);
             assertThat(Reports.text(last, "Stalled")).startsWith("True ShardsNotAllocated");
@@ -85,7 +85,7 @@ class ShardFindingsTest extends ReconciledOverTime {
     @Test
     void reportedLossEndsWhileADataNodeIsAway() {
         reconcile(lost());
-        reconcile(red("awaiting_info", Map.of(), Optional.empty(), 40).away("es-data-0"));
+        reconcile(asking().away("es-data-0"));
         assertThat(ShardFindings.of(last)).isEmpty();
     }
 
@@ -145,6 +145,10 @@ class ShardFindingsTest extends ReconciledOverTime {
                 Status.YELLOW,
                 new AllocationExplanation("logs[0]", decision, "", Map.of(decider, "refused")),
                 "logs/0: es-data-0 -");
+    }
+
+    private static Scene asking() {
+        return red("awaiting_info", Map.of(), Optional.empty(), 40);
     }
 
     private static Scene lost() {
