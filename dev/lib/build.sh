@@ -86,7 +86,10 @@ get_from_source() {
 # get_from_debian PACKAGE: extracts the programs of the package. Installing it would start a service.
 get_from_debian() {
   command -v apt-get >/dev/null || die "$1 is missing: set SHARDWRIGHT_SITES to a mirror of github.com and dl.k8s.io"
-  { { ! can_install || apt-get update -q; } && apt-get download -q "$1"; } || refused "the package $1" "$APT_ADVICE"
+  # Only root can update the package lists of the system, and a container has none.
+  local apt=(apt-get -q -o "Dir::State::Lists=$PWD/.apt/lists" -o "Dir::Cache=$PWD/.apt")
+  mkdir -p .apt/lists/partial
+  { "${apt[@]}" update && "${apt[@]}" download "$1"; } || refused "the package $1" "$APT_ADVICE"
   dpkg-deb --fsys-tarfile ./*.deb | tar --extract --transform 's|.*/||' --no-same-owner --wildcards './usr/bin/?*'
   rm ./*.deb
 }
