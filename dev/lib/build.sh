@@ -18,7 +18,7 @@ build() {
     elif online; then
       details "downloading $program" into_cache get_official "$program"
     elif [[ $program == prom* ]]; then
-      details "unpacking Debian's package prometheus, because $SITES_ERROR" into_cache get_from_debian prometheus
+      details "unpacking $program from Debian's package, because $SITES_ERROR" into_cache get_from_debian "$program" prometheus
     elif [[ " etcd-$ETCD coredns-$COREDNS " == *" $program "* || " $LATER_KUBERNETES " == *" ${program#kube-apiserver-} "* ]]; then
       install_packages "$GO_PACKAGES"
       check_go
@@ -83,13 +83,14 @@ get_from_source() {
   mv "$name" "$1"
 }
 
-# get_from_debian PACKAGE: extracts the programs of the package. Installing it would start a service.
+# get_from_debian PACKAGE OTHER: extracts the programs of the package, or of OTHER in a release that has no such package.
+# Installing it would start a service.
 get_from_debian() {
   command -v apt-get >/dev/null || die "$1 is missing: set SHARDWRIGHT_SITES to a mirror of github.com and dl.k8s.io"
   # Only root can update the package lists of the system, and a container has none.
   local apt=(apt-get -q -o "Dir::State::Lists=$PWD/.apt/lists" -o "Dir::Cache=$PWD/.apt")
   mkdir -p .apt/lists/partial
-  { "${apt[@]}" update && "${apt[@]}" download "$1"; } || refused "the package $1" "$APT_ADVICE"
+  { "${apt[@]}" update && { "${apt[@]}" download "$1" || "${apt[@]}" download "$2"; }; } || refused "the package $2" "$APT_ADVICE"
   dpkg-deb --fsys-tarfile ./*.deb | tar --extract --transform 's|.*/||' --no-same-owner --wildcards './usr/bin/?*'
   rm ./*.deb
 }
