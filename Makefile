@@ -47,7 +47,8 @@ lint: ## Runs shellcheck, ruff, mypy and actionlint, checks the format, and comp
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
 	@dev/require-jdk
 	@dev/stale
-	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation
+	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation,kube \
+	  -Dshardwright.kube.bin=target/not-in-make-check
 
 .PHONY: simulate
 simulate: ## Runs all simulations with many random stories, or one story with its trace: make simulate SEED=7

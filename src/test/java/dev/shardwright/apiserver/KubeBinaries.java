@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Finds the folder with etcd, kube-apiserver, kubectl and promtool. {@code make kube} creates it. */
 public final class KubeBinaries {
+    /** For a test that needs these programs outside of the packages apiserver and scripts. make check leaves it out. */
+    public static final String TAG = "kube";
+
     /** System property that names the folder; without it, the newest one in the cache is taken. */
     static final String PROPERTY = "shardwright.kube.bin";
 

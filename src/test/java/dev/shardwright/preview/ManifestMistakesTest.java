@@ -10,11 +10,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.shardwright.command.CommandRun;
 import dev.shardwright.preview.check.Checklist;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,27 +118,6 @@ class ManifestMistakesTest {
                 .as(run.toString())
                 .anySatisfy(line -> assertThat(line).contains(message).containsPattern("standard input:\\d+\\)$"));
         assertThat(run.exitCode()).isEqualTo(2);
-    }
-
-    static List<Path> samples() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("samples"))) {
-            List<Path> samples = new ArrayList<>();
-            for (Path file : files.toList()) {
-                if (Files.isDirectory(file) || Files.readString(file).contains("\napiVersion: shardwright.dev/")) {
-                    samples.add(file);
-                }
-            }
-            return samples;
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("samples")
-    void aSampleIsValidAndRestartsNothingWhenItIsAppliedAgain(Path sample) {
-        CommandRun run = CommandRun.of("preview", sample.toString(), "--against", sample.toString());
-
-        assertThat(run.output()).as(run.errors()).contains("Nothing restarts");
-        assertThat(run.exitCode()).isZero();
     }
 
     @Test

@@ -13,16 +13,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Folders as teams have them for Flux and Argo CD. The real kubectl builds the kustomizations. */
+@Tag(KubeBinaries.TAG)
 class RepositoryLayoutsTest {
     private static final String HEAP = CLUSTER.replace("heap: 4Gi", "heap: 8Gi");
     private static final String OVERLAY = "resources: [../base]\n";
@@ -31,6 +35,28 @@ class RepositoryLayoutsTest {
     Path folder;
 
     private String kubectl = KubeBinaries.folder().resolve("kubectl").toString();
+
+    static List<Path> samples() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("samples"))) {
+            List<Path> samples = new ArrayList<>();
+            for (Path file : files.toList()) {
+                if (Files.isDirectory(file) || Files.readString(file).contains("\napiVersion: shardwright.dev/")) {
+                    samples.add(file);
+                }
+            }
+            return samples;
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void aSampleIsValidAndRestartsNothingWhenItIsAppliedAgain(Path sample) {
+        CommandRun run =
+                CommandRun.of("preview", sample.toString(), "--against", sample.toString(), "--kubectl", kubectl);
+
+        assertThat(run.output()).as(run.errors()).contains("Nothing restarts");
+        assertThat(run.exitCode()).isZero();
+    }
 
     @Test
     void overlaysAreBuilt() throws IOException {

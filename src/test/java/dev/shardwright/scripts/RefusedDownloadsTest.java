@@ -61,7 +61,8 @@ class RefusedDownloadsTest {
 
         Result result = scripts.run("dev/details", "building", "dev/maven", "-s", settings.toString(), "validate");
 
-        assertOneLine(result, "io.quarkus:quarkus-", "settings.xml");
+        // Which of the missing files comes first depends on the version of Maven.
+        assertOneLine(result, "Cannot download io.", "settings.xml");
         assertThat(work.resolve("log")).content().contains("[ERROR]", address);
     }
 

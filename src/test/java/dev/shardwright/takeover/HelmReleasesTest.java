@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("the records that the real Helm stores")
+@Tag(KubeBinaries.TAG)
 class HelmReleasesTest {
     private final ApiServer server = ApiServer.shared();
     private final String namespace = server.newNamespace();

@@ -3,6 +3,7 @@ package dev.shardwright.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.objects.Edits;
 import dev.shardwright.takeover.objects.Json;
@@ -11,11 +12,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("Kibana in a takeover, on a real API server")
+@Tag(KubeBinaries.TAG)
 class KibanaTakeoverApiServerTest {
     private final ApiServer server = ApiServer.shared();
     private final ClientKubernetes kubernetes = new ClientKubernetes(server.client(), server.newNamespace());

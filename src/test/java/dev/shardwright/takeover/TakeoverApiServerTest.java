@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.command.CommandRun;
 import dev.shardwright.operator.Main;
 import dev.shardwright.takeover.TakeoverRequest.Goal;
@@ -30,11 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("the command takeover on a real API server")
+@Tag(KubeBinaries.TAG)
 class TakeoverApiServerTest {
     private final ApiServer server = ApiServer.shared();
     private final String namespace = server.newNamespace();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.objects.Data;
 import dev.shardwright.takeover.objects.Edits;
@@ -24,10 +25,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("a write of the command takeover on a real API server keeps all else of the object")
+@Tag(KubeBinaries.TAG)
 class WritesApiServerTest {
     private static final String POD_SPEC = """
             {containers: [{name: c, image: i, args: [""], env: [{name: EMPTY, value: ""}], resources: {limits: {cpu: 500m}}}],
