@@ -3,6 +3,7 @@ package dev.shardwright.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.takeover.access.ClientKubernetes;
 import dev.shardwright.takeover.objects.HelmReleases;
 import dev.shardwright.takeover.objects.Metadata;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
