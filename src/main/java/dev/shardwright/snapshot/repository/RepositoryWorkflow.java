@@ -88,7 +88,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      * @param cluster the UUID of the cluster. One that was created again has the same node names, but no registration
      * @param nodes the names of the nodes; empty if an earlier process of the operator has verified the repository. Then the
      *     status has their number
-     * @param pods see {@link #podsWithVolumes}
+     * @param pods see {@link #podsWithAccess}
      */
     private record Verification(
             String credentials, Optional<String> cluster, Optional<Set<String>> nodes, Set<String> pods) {}
@@ -207,13 +207,15 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     /** While nodes are restarted one after the other, a verification would fail for the one that stops. */
     private boolean hasNewPods(Verification last) {
-        return !last.pods().containsAll(podsWithVolumes())
+        return !last.pods().containsAll(podsWithAccess())
                 && references.changing(run.resource()).isEmpty();
     }
 
-    /** The UIDs of the ready pods, if the repository is a directory. A new pod can have other files there. */
-    private Set<String> podsWithVolumes() {
-        return wanted.isDirectory() ? references.readyPods(run.resource()) : Set.of();
+    /** The UIDs of the ready pods, if a new pod can change the result: it can have other files in a directory, or other keys. */
+    private Set<String> podsWithAccess() {
+        return wanted.isDirectory() || !credentials().equals(NO_CREDENTIALS)
+                ? references.readyPods(run.resource())
+                : Set.of();
     }
 
     /** The status does not say which keys and pods were verified, and they may have changed while no operator ran. */
@@ -221,7 +223,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         return memory.verification.isEmpty()
                 && verifiedFor().isPresent()
                 && credentials().equals(NO_CREDENTIALS)
-                && podsWithVolumes().isEmpty();
+                && podsWithAccess().isEmpty();
     }
 
     private Optional<Duration> verifiedFor() {
@@ -317,7 +319,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         Instant start = run.now();
         String credentials = credentials();
         Optional<String> uuid = clusterUuid();
-        Set<String> pods = podsWithVolumes();
+        Set<String> pods = podsWithAccess();
         Set<String> nodes = require(api -> api.verifyRepository(wanted.name())).stream()
                 .map(VerifiedNode::name)
                 .collect(Collectors.toSet());

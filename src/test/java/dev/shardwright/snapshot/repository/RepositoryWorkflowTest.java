@@ -13,9 +13,11 @@ import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -324,6 +326,31 @@ class RepositoryWorkflowTest {
         assertThat(world.ready().getMessage())
                 .isEqualTo("s3.credentials.secretName: Secret k needs the keys access_key and secret_key, both with a"
                         + " value");
+    }
+
+    /** The verification after a change of the Secret still uses the keys that the nodes have loaded before. */
+    @Test
+    void keysAreVerifiedAgainWhenTheNodesHaveRestarted() {
+        world = new RepositoryWorld(
+                repo("r").s3(bucket(null, null, null, new S3Credentials(S3Credentials.Type.Static, "k", null))));
+        world.credentials = Optional.of(new SecretBuilder()
+                .withNewMetadata()
+                .withName("k")
+                .endMetadata()
+                .withData(Map.of("access_key", "YQ==", "secret_key", "YQ=="))
+                .build());
+        ready();
+        world.changing = Optional.of("nodes will be restarted or removed: es-2");
+        world.pods = List.of(
+                new PodBuilder().withNewMetadata().withUid("new").endMetadata().build());
+        world.reconcile();
+        assertThat(world.requests).isEmpty();
+
+        world.changing = Optional.empty();
+        world.reconcile();
+        assertThat(world.requests).contains("verifyRepository");
+        world.reconcile();
+        assertThat(world.requests).isEmpty();
     }
 
     @Test
