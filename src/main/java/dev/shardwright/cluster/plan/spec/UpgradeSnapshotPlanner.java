@@ -148,18 +148,38 @@ public final class UpgradeSnapshotPlanner {
     private UpgradeHold running(Snapshot snapshot, String name) {
         if (Conditions.isTrue(snapshot, "Stalled")) {
             Condition stalled = Conditions.find(snapshot, "Stalled").orElseThrow();
-            return hasUntriedRepository()
-                    ? start(Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()))
-                    : impossible(name + " is stalled: " + stalled.getMessage());
+            return elsewhere(
+                    Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()),
+                    name + " is stalled: " + stalled.getMessage());
+        }
+        Optional<SnapshotObstacle> obstacle = beforeStartOf(snapshot).filter(SnapshotObstacle::lasts);
+        if (obstacle.isPresent()) {
+            return elsewhere(
+                    Timestamps.created(snapshot),
+                    name + " cannot start: " + obstacle.get().message());
         }
         return s.now().isAfter(Timestamps.created(snapshot).plus(LONGEST_RUN))
                 ? impossible(name + " has not ended in " + LONGEST_RUN.toHours() + " hours")
                 : waiting(name + " saves the cluster");
     }
 
-    private boolean hasUntriedRepository() {
-        return choice(s.cluster(), snapshots.repositories(), attempts) instanceof UpgradeSnapshotRule.Take(String name)
-                && countIn(name, attempts) == 0;
+    /** A Snapshot is not Stalled while its repository waits for a restart, but this restart waits for the Snapshot. */
+    private Optional<SnapshotObstacle> beforeStartOf(Snapshot snapshot) {
+        if (UpgradeSnapshots.hasStarted(snapshot)) {
+            return Optional.empty();
+        }
+        List<SnapshotRepository> its = snapshots.repositories().stream()
+                .filter(repository -> countIn(repository.getMetadata().getName(), List.of(snapshot)) > 0)
+                .toList();
+        return SnapshotObstacle.of(s, choice(s.cluster(), its), its);
+    }
+
+    /** Each ready repository gets an attempt before the snapshot counts as impossible. */
+    private UpgradeHold elsewhere(Instant due, String why) {
+        boolean hasUntried =
+                choice(s.cluster(), snapshots.repositories(), attempts) instanceof UpgradeSnapshotRule.Take(String name)
+                        && countIn(name, attempts) == 0;
+        return hasUntried ? start(due) : impossible(why);
     }
 
     private UpgradeHold retry(Snapshot failed, String why) {

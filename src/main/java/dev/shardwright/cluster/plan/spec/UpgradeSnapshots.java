@@ -61,9 +61,12 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     Stream<Snapshot> notStartedOf(ElasticCluster cluster, String uuid) {
         return all.stream()
                 .filter(snapshot -> snapshot.getMetadata().getName().startsWith(prefix(cluster)))
-                .filter(snapshot -> isOf(uuid, snapshot) && !Origin.isCopy(snapshot) && !snapshot.hasFinished())
-                .filter(snapshot ->
-                        snapshot.getStatus() == null || snapshot.getStatus().uuid() == null);
+                .filter(snapshot -> isOf(uuid, snapshot) && !Origin.isCopy(snapshot) && !hasStarted(snapshot));
+    }
+
+    static boolean hasStarted(Snapshot snapshot) {
+        return snapshot.hasFinished()
+                || (snapshot.getStatus() != null && snapshot.getStatus().uuid() != null);
     }
 
     private static boolean isOf(String uuid, Snapshot snapshot) {

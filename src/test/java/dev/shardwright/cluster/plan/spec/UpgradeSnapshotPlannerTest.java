@@ -184,6 +184,23 @@ class UpgradeSnapshotPlannerTest {
         assertThat(status.repository()).isEqualTo("backups");
     }
 
+    /** The Snapshot waits for its repository, that for a restart, and the restart for the Snapshot. */
+    @ParameterizedTest
+    @CsvSource({"WrongKey, Stalled", "ClusterChanging, Reconciling", "UnknownClient, Reconciling"})
+    void isImpossibleIfTheRepositoryBreaksBeforeItsSnapshotStarts(String reason, String condition) {
+        settle(upgrade());
+        SnapshotRepository broken = repository(
+                "backups",
+                "{type: Ready, status: 'False', reason: %s, observedGeneration: 1}, {type: %s, status: 'True'}"
+                        .formatted(reason, condition));
+        repositories = List.of(broken);
+        assertImpossible(upgrade(), reason);
+
+        repositories = List.of(broken, repository("spare", READY));
+        settle(upgrade().with(REQUIRED));
+        assertThat(repositoriesOfAttempts()).containsExactly("backups", "spare");
+    }
+
     @Test
     void snapshotOfAUserWithCopiedLabelsIsNotCancelled() {
         settle(upgrade());
