@@ -33,9 +33,8 @@ record Headline(String section, String line, String what) {
             new Summary(
                     "memory of the operator",
                     List.of(
-                            new Headline(ECK, "memory", "%s with one idle cluster,"),
-                            new Headline(ECK, "memory-ratio", "or %s times that of ECK;"),
-                            new Headline("fleet-1000", "memory", "%s with 1,000 simulated clusters"))));
+                            new Headline("fleet-100", "memory", "%s with 100 simulated clusters,"),
+                            new Headline("fleet-1000", "memory", "and %s with 1,000"))));
 
     static final List<Headline> OF_README =
             SUMMARIES.stream().flatMap(row -> row.figures().stream()).toList();
