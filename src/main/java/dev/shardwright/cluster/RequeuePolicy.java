@@ -35,7 +35,8 @@ final class RequeuePolicy {
     /**
      * The time until the next reconcile; empty if only an event can change the result.
      *
-     * @param isStatusRefused whether the API server refuses the status. A step that follows its record then cannot follow
+     * @param isStatusRefused whether the API server refuses the status. A step that must be recorded first cannot
+     *     begin then, so a short pause would only repeat the refusal
      */
     Optional<Duration> after(ReconcileResult report, boolean isStatusRefused) {
         if (report.failures().isEmpty()) {

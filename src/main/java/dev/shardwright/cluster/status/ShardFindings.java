@@ -43,9 +43,8 @@ final class ShardFindings {
         // A new node brings a place, but no copy. Without any data node, a restore needs that place too.
         boolean needsPlace =
                 !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
-        if (lacksDataOfClients(report)
-                && absentDataNodes(report).stream()
-                        .noneMatch(node -> needsPlace || node.view().hasBeenMember())) {
+        List<NodePlan> awaited = needsPlace ? absentDataNodes(report) : absentHolders(report);
+        if (lacksDataOfClients(report) && awaited.isEmpty()) {
             // A cluster that needs a user gets no new time when another shard is explained.
             Instant deadline = report.wasTrue(ConditionType.Stalled)
                     ? Finding.AT_ONCE
@@ -70,10 +69,8 @@ final class ShardFindings {
         }
         AllocationExplanation shard = refused.get();
         if (lacksDataOfClients(report) && shard.hasNoValidCopy() && !PlannedChange.explains(report)) {
-            List<String> holders = absentDataNodes(report).stream()
-                    .filter(node -> node.view().hasBeenMember())
-                    .map(NodePlan::node)
-                    .toList();
+            List<String> holders =
+                    absentHolders(report).stream().map(NodePlan::node).toList();
             return holders.isEmpty()
                     ? Stream.empty()
                     : Finding.advice(Stream.of("bring back " + ShortList.of(holders)
@@ -107,8 +104,7 @@ final class ShardFindings {
                 .orElse(false);
         return isUndecided
                 && lacksDataOfClients(report)
-                && absentDataNodes(report).stream()
-                        .noneMatch(node -> node.view().hasBeenMember());
+                && absentHolders(report).isEmpty();
     }
 
     /** A recovery and a takeover report their shards themselves. */
@@ -125,6 +121,13 @@ final class ShardFindings {
                 .filter(node ->
                         node.view().holdsShards() && node.view().member().isEmpty())
                 .filter(node -> node.view().pod().isPresent() || away.contains(node))
+                .toList();
+    }
+
+    /** The absent data nodes that have been members, so their volumes can hold copies. */
+    private static List<NodePlan> absentHolders(ReconcileResult report) {
+        return absentDataNodes(report).stream()
+                .filter(node -> node.view().hasBeenMember())
                 .toList();
     }
 

@@ -34,10 +34,15 @@ public final class StatusPace {
 
     /** Whether this status replaces that of the cluster now. */
     public StatusGate.Decision decide(ElasticCluster cluster, ElasticClusterStatus next, Instant now) {
-        return gate.decide(ResourceID.fromResource(cluster), Optional.ofNullable(cluster.getStatus()), next, now);
+        StatusGate.Decision decision =
+                gate.decide(ResourceID.fromResource(cluster), Optional.ofNullable(cluster.getStatus()), next, now);
+        if (decision instanceof StatusGate.Decision.Same) {
+            written();
+        }
+        return decision;
     }
 
-    /** Whether the last write has failed. */
+    /** Whether the last write has failed, and the stored status is still outdated. */
     public boolean isRefused() {
         return refusalsInARow > 0;
     }

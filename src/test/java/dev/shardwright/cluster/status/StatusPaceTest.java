@@ -2,12 +2,14 @@ package dev.shardwright.cluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,20 @@ class StatusPaceTest {
         assertThat(IntStream.rangeClosed(1, 6).mapToObj(StatusPace::pause).map(Duration::toSeconds))
                 .containsExactly(5L, 10L, 20L, 40L, 60L, 60L);
         assertThat(StatusPace.pause(Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(60));
+    }
+
+    @Test
+    void aRefusalEndsWhenTheStoredStatusIsRightAgain() {
+        ElasticCluster cluster = new ElasticCluster();
+        cluster.setStatus(withTrial("waits"));
+        StatusPace pace = new StatusPace();
+        pace.refused();
+
+        pace.decide(cluster, withTrial("starts"), Instant.EPOCH);
+        assertThat(pace.isRefused()).isTrue();
+
+        pace.decide(cluster, withTrial("waits"), Instant.EPOCH);
+        assertThat(pace.isRefused()).isFalse();
     }
 
     @Test

@@ -68,7 +68,7 @@ record SnapshotObstacle(String message, boolean lasts) {
     private static Optional<SnapshotObstacle> ofRepositories(
             PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
         if (choice instanceof UpgradeSnapshotRule.Unusable(String why)) {
-            return obstacle(why, !hasStartingNode(s) && !checksRepository(repositories));
+            return obstacle(why, !hasStartingNode(s) && !awaitsRepository(repositories));
         }
         return repositories.stream()
                 .filter(SnapshotObstacle::wasEdited)
@@ -78,7 +78,7 @@ record SnapshotObstacle(String message, boolean lasts) {
                 .flatMap(name -> obstacle("the change of SnapshotRepository " + name + " is not checked yet", false));
     }
 
-    static boolean checksRepository(List<SnapshotRepository> repositories) {
+    static boolean awaitsRepository(List<SnapshotRepository> repositories) {
         return repositories.stream().anyMatch(r -> !r.getSpec().readOnly() && isBeingChecked(r));
     }
 

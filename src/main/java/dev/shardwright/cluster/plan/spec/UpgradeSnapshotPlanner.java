@@ -89,13 +89,17 @@ public final class UpgradeSnapshotPlanner {
 
     private static long countIn(String repository, List<Snapshot> attempts) {
         return attempts.stream()
-                .filter(attempt -> attempt.getSpec().repositoryRef().name().equals(repository))
+                .filter(attempt -> repositoryOf(attempt).equals(repository))
                 .count();
+    }
+
+    private static String repositoryOf(Snapshot snapshot) {
+        return snapshot.getSpec().repositoryRef().name();
     }
 
     /** Whether a writable repository can become ready without a user or a restart. */
     public static boolean awaitsRepository(List<SnapshotRepository> repositories) {
-        return SnapshotObstacle.checksRepository(repositories);
+        return SnapshotObstacle.awaitsRepository(repositories);
     }
 
     private boolean isOutdated(UpgradeSnapshotStatus status) {
@@ -148,13 +152,13 @@ public final class UpgradeSnapshotPlanner {
     private UpgradeHold running(Snapshot snapshot, String name) {
         if (Conditions.isTrue(snapshot, "Stalled")) {
             Condition stalled = Conditions.find(snapshot, "Stalled").orElseThrow();
-            return elsewhere(
+            return tryOtherRepository(
                     Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()),
                     name + " is stalled: " + stalled.getMessage());
         }
-        Optional<SnapshotObstacle> obstacle = beforeStartOf(snapshot).filter(SnapshotObstacle::lasts);
+        Optional<SnapshotObstacle> obstacle = obstacleToStart(snapshot).filter(SnapshotObstacle::lasts);
         if (obstacle.isPresent()) {
-            return elsewhere(
+            return tryOtherRepository(
                     Timestamps.created(snapshot),
                     name + " cannot start: " + obstacle.get().message());
         }
@@ -164,18 +168,18 @@ public final class UpgradeSnapshotPlanner {
     }
 
     /** A Snapshot is not Stalled while its repository waits for a restart, but this restart waits for the Snapshot. */
-    private Optional<SnapshotObstacle> beforeStartOf(Snapshot snapshot) {
+    private Optional<SnapshotObstacle> obstacleToStart(Snapshot snapshot) {
         if (UpgradeSnapshots.hasStarted(snapshot)) {
             return Optional.empty();
         }
         List<SnapshotRepository> its = snapshots.repositories().stream()
-                .filter(repository -> countIn(repository.getMetadata().getName(), List.of(snapshot)) > 0)
+                .filter(repository -> repository.getMetadata().getName().equals(repositoryOf(snapshot)))
                 .toList();
         return SnapshotObstacle.of(s, choice(s.cluster(), its), its);
     }
 
     /** Each ready repository gets an attempt before the snapshot counts as impossible. */
-    private UpgradeHold elsewhere(Instant due, String why) {
+    private UpgradeHold tryOtherRepository(Instant due, String why) {
         boolean hasUntried =
                 choice(s.cluster(), snapshots.repositories(), attempts) instanceof UpgradeSnapshotRule.Take(String name)
                         && countIn(name, attempts) == 0;
