@@ -6,6 +6,7 @@ import dev.shardwright.elasticsearch.answer.OriginRule;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,10 +43,16 @@ public record IndexShards(String index, List<Copy> copies) {
      */
     public record Unassigned(String reason, String details, int failures, String allocation, ErrorOrigin origin) {
         private static final Pattern NODE = Pattern.compile("Recovery failed on \\{([^{}]++)}\\{([^{}]++)}");
+        private static final Set<String> PENDING = Set.of("no_attempt", "deciders_throttled", "fetching_shard_data");
 
         /** Takes the whole details of the server. */
         public Unassigned(String reason, String details, int failures, String allocation) {
             this(reason, PlainText.of(withoutFrames(details)), failures, allocation, OriginRule.ofRestore(details));
+        }
+
+        /** Whether the copy only waits for its turn. A node starts only a few at a time. */
+        public boolean isPending() {
+            return PENDING.contains(allocation);
         }
 
         /** The details of a failed shard are a stack trace, in which the cause is far from both ends. */

@@ -41,8 +41,6 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     private static final String GIVEN_UP = "deciders_no";
     /** Elasticsearch begins the details with this text as long as there is no error. */
     private static final String ORIGIN = "restore_source";
-    /** At the start many shards wait, because a node restores only a few at a time. */
-    private static final Set<String> PENDING_ALLOCATION = Set.of("no_attempt", "throttled", "fetching_shard_data");
 
     /** Reads the current progress of all indices of a restore. The restore has failed if one of them was deleted. */
     static RestoreProgress of(TargetCluster cluster, RestoreRecord record) {
@@ -273,7 +271,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
     private static boolean hasAllocationProblem(IndexShards.Copy copy) {
         return copy.state() == ShardCopy.State.UNASSIGNED
                 && copy.unassigned()
-                        .filter(u -> !u.reason().endsWith("_RESTORED") || !PENDING_ALLOCATION.contains(u.allocation()))
+                        .filter(u -> !u.reason().endsWith("_RESTORED") || !u.isPending())
                         .isPresent();
     }
 

@@ -27,7 +27,7 @@ class RestoreProgressTest {
         "INITIALIZING,,, false, false, false",
         "INITIALIZING, ALLOCATION_FAILED, deciders_no, false, false, false",
         "UNASSIGNED, NEW_INDEX_RESTORED, no_attempt, false, false, false",
-        "UNASSIGNED, NEW_INDEX_RESTORED, throttled, false, false, false",
+        "UNASSIGNED, NEW_INDEX_RESTORED, deciders_throttled, false, false, false",
         "UNASSIGNED, EXISTING_INDEX_RESTORED, fetching_shard_data, false, false, false",
         "UNASSIGNED, NEW_INDEX_RESTORED, deciders_no, false, true, true",
         "UNASSIGNED, EXISTING_INDEX_RESTORED, deciders_no, false, true, true",
