@@ -266,7 +266,8 @@ final class FakeSearch implements AutoCloseable {
         String beginning = names.endsWith("*") ? names.replace("*", "") : "";
         return path[2].equals("routing_table")
                 ? Answer.of(
-                        cluster.shardStates(List.of(path[3].split(","))),
+                        cluster.shardStates(
+                                path.length > 3 ? List.of(path[3].split(",")) : List.copyOf(cluster.indices.keySet())),
                         all -> Map.of("routing_table", Map.of("indices", routing(all))))
                 : Answer.of(
                         cluster.indices(List.of()),

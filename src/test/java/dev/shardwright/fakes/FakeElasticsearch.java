@@ -431,6 +431,9 @@ public class FakeElasticsearch implements DataApi {
             persistentSettings.putAll(snapshots.get(name).persistentSettings);
         }
         restored.values().forEach(this::allocate);
+        indices.values().stream()
+                .filter(before -> restored.containsKey(before.name))
+                .forEach(before -> before.failAttemptsIn(restored.get(before.name)));
         indices.values().removeIf(index -> isOf(restore.featureStates(), false, index));
         indices.putAll(restored);
         for (DataStreamInfo stream : storedStreams) {
@@ -517,8 +520,9 @@ public class FakeElasticsearch implements DataApi {
                 .findFirst();
     }
 
-    /** Advances the first restored shard that is not started by one state. */
+    /** Advances each attempt with damaged files, and the first restored shard that is not started, by one state. */
     public void copyShards() {
+        indices.values().forEach(FakeIndex::advanceAttempts);
         for (FakeIndex index : indices.values()) {
             for (int i = 0; i < index.shards.size(); i++) {
                 FakeIndex.Shard shard = index.shards.get(i);
@@ -752,7 +756,7 @@ public class FakeElasticsearch implements DataApi {
         return Outcome.then(
                 hasWritableMetadata(name),
                 done -> change("closes", name, index -> {
-                    index.open = false;
+                    index.close();
                     return done;
                 }));
     }

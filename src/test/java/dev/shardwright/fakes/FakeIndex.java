@@ -20,6 +20,10 @@ import java.util.TreeMap;
 public final class FakeIndex {
     public static final String HISTORY = "index.history.uuid";
     private static final String WRITE_BLOCK = "index.blocks.write";
+    private static final Map<Shard, Shard> NEXT_OF_DAMAGED = Map.of(
+            Shard.FAILING, Shard.BETWEEN_ATTEMPTS,
+            Shard.BETWEEN_ATTEMPTS, Shard.LAST_ATTEMPT,
+            Shard.LAST_ATTEMPT, Shard.ALLOCATION_FAILED);
 
     /** The state of a primary shard. */
     public enum Shard {
@@ -29,6 +33,10 @@ public final class FakeIndex {
         ALLOCATION_FAILED,
         /** No node may take it. */
         REFUSED,
+        /** Its node tries to start it from damaged files, and will try once more. */
+        FAILING,
+        BETWEEN_ATTEMPTS,
+        LAST_ATTEMPT,
         LOST
     }
 
@@ -107,6 +115,27 @@ public final class FakeIndex {
         }
     }
 
+    /** Closing it makes Elasticsearch try a damaged shard again. */
+    void close() {
+        if (open && source.isEmpty()) {
+            Collections.replaceAll(shards, Shard.ALLOCATION_FAILED, Shard.FAILING);
+        }
+        open = false;
+    }
+
+    void advanceAttempts() {
+        shards.replaceAll(shard -> NEXT_OF_DAMAGED.getOrDefault(shard, shard));
+    }
+
+    /** A restore keeps the allocation ID of an attempt that is under way, so it gets the failure of that attempt. */
+    void failAttemptsIn(FakeIndex restored) {
+        for (int i = 0; i < shards.size(); i++) {
+            if (NEXT_OF_DAMAGED.containsKey(shards.get(i))) {
+                restored.shards.set(i, Shard.ALLOCATION_FAILED);
+            }
+        }
+    }
+
     boolean isBeingRestored() {
         return source.isPresent() && (shards.contains(Shard.WAITING) || shards.contains(Shard.COPYING));
     }
@@ -166,7 +195,16 @@ public final class FakeIndex {
             case ALLOCATION_FAILED -> unassigned(number, "ALLOCATION_FAILED", failure, "deciders_no", source);
             case REFUSED -> unassigned(number, "NEW_INDEX_RESTORED", "restore_source[r/s]", "deciders_no", source);
             case LOST -> unassigned(number, "NODE_LEFT", "node_left [n1]", "no_valid_shard_copy", Optional.empty());
-            case COPYING -> new IndexShards.Copy(number, true, ShardCopy.State.INITIALIZING, Optional.empty(), source);
+            case BETWEEN_ATTEMPTS -> unassigned(number, "ALLOCATION_FAILED", failure, "no_valid_shard_copy", source);
+            case LAST_ATTEMPT ->
+                new IndexShards.Copy(
+                        number,
+                        true,
+                        ShardCopy.State.INITIALIZING,
+                        Optional.of(new IndexShards.Unassigned("ALLOCATION_FAILED", failure, 1, "no_attempt")),
+                        source);
+            case COPYING, FAILING ->
+                new IndexShards.Copy(number, true, ShardCopy.State.INITIALIZING, Optional.empty(), source);
             case STARTED ->
                 new IndexShards.Copy(number, true, ShardCopy.State.STARTED, Optional.empty(), Optional.empty());
         };

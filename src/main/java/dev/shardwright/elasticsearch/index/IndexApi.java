@@ -70,8 +70,8 @@ public interface IndexApi {
     Reply<Outcome<List<IndexShards>>> shardStates(List<String> indices);
 
     /**
-     * All shard copies of these system indices, some of which no request may name. Those that do not exist are left
-     * out.
+     * All shard copies of these indices, also of system indices that no request may name. Those that do not exist are
+     * left out.
      */
     Reply<List<IndexShards>> systemShardStates(List<String> indices);
 

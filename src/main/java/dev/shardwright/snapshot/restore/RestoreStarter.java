@@ -86,6 +86,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                         SnapshotReason.IndexReopened,
                         "an index that was closed for the restore is open again: closing it again");
             }
+            if (!record.inTheWay().isEmpty()) {
+                new ClosedShards(at, List.copyOf(record.inTheWay().keySet())).awaitLastAttempt();
+            }
             Outcome<Done> outcome = at.cluster().ask(this::request);
             Optional<String> system = systemStream(outcome);
             if (system.isPresent()) {

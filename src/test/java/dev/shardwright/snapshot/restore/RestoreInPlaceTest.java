@@ -10,8 +10,10 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kubernetes.LoggedDecisions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores over some indices of a cluster that is in use. */
@@ -65,6 +67,48 @@ class RestoreInPlaceTest {
         assertThat(world.endsWith("Verified")).doesNotContain("data stream");
         assertThat(world.cluster.indices)
                 .allSatisfy((name, index) -> assertThat(index.documents).hasSize(name.equals(red) ? 20 : 21));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", OLD, WRITE})
+    void theAttemptsToStartADamagedShardDoNotEndTheRestore(String red) {
+        overwrite(OLD + ", " + WRITE + ", orders");
+        index(red).shards.set(0, FakeIndex.Shard.ALLOCATION_FAILED);
+
+        world.endsWith("Verified");
+    }
+
+    @Test
+    void closingCanRevealTheDamage() {
+        overwrite("orders");
+        world.operator.before("close", () -> index("orders").shards.set(0, FakeIndex.Shard.ALLOCATION_FAILED));
+
+        world.endsWith("Verified");
+    }
+
+    @Test
+    void theUserHasJustClosedTheDamagedIndex() {
+        overwrite("orders");
+        index("orders").open = false;
+        index("orders").shards.set(0, FakeIndex.Shard.FAILING);
+
+        world.endsWith("Verified");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILING, 3", "LAST_ATTEMPT, 30"})
+    void anAttemptThatNeverEndsHoldsTheRestoreLongOnlyAfterAFailure(FakeIndex.Shard state, int seconds) {
+        overwrite("orders");
+        FakeIndex hanging = index("orders");
+        AtomicInteger polls = new AtomicInteger();
+        world.operator.before("systemShardStates", () -> {
+            hanging.shards.set(0, state);
+            polls.incrementAndGet();
+        });
+        world.operator.before("startRestore", () -> hanging.shards.set(0, FakeIndex.Shard.LOST));
+
+        world.endsWith("Verified");
+        assertThat(polls).hasValue(seconds + 1);
     }
 
     @ParameterizedTest
