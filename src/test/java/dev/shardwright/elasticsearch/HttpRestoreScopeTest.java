@@ -57,7 +57,7 @@ class HttpRestoreScopeTest extends OneDataServerTest {
                 {"routing_table":{"indices":{".tasks":{"shards":{"0":[{"state":"STARTED","primary":true,"node":"n",
                 "relocating_node":null,"shard":0,"index":".tasks"}]}}}}}""");
 
-        assertThat(api.systemShardStates(List.of(".gone", ".tasks"))
+        assertThat(api.existingShardStates(List.of(".gone", ".tasks"))
                         .asOptional()
                         .orElseThrow())
                 .extracting(IndexShards::index)

@@ -688,7 +688,7 @@ public class FakeElasticsearch implements DataApi {
     }
 
     @Override
-    public Reply<List<IndexShards>> systemShardStates(List<String> names) {
+    public Reply<List<IndexShards>> existingShardStates(List<String> names) {
         return Reply.answer(names.stream()
                 .filter(indices::containsKey)
                 .map(name -> indices.get(name).states())

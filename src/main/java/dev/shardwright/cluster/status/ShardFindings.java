@@ -40,11 +40,7 @@ final class ShardFindings {
                     : Stream.empty();
         }
         AllocationExplanation shard = refused.get();
-        // A new node brings a place, but no copy. Without any data node, a restore needs that place too.
-        boolean needsPlace =
-                !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
-        List<NodePlan> awaited = needsPlace ? absentDataNodes(report) : absentHolders(report);
-        if (lacksDataOfClients(report) && awaited.isEmpty()) {
+        if (lacksDataOfClients(report) && awaited(report, isAboutFiles).isEmpty()) {
             // A cluster that needs a user gets no new time when another shard is explained.
             Instant deadline = report.wasTrue(ConditionType.Stalled)
                     ? Finding.AT_ONCE
@@ -60,6 +56,13 @@ final class ShardFindings {
                     ConditionReason.ShardsNotAllocated, shard.shard(), withBlockedRestart(shard.text(), report)));
         }
         return Stream.empty();
+    }
+
+    /** A new node brings a place, but no copy. Without any data node, a restore needs that place too. */
+    private static List<NodePlan> awaited(ReconcileResult report, boolean isAboutFiles) {
+        boolean needsPlace =
+                !isAboutFiles || report.facts().orElseThrow().health().numberOfDataNodes() == 0;
+        return needsPlace ? absentDataNodes(report) : absentHolders(report);
     }
 
     static Stream<Finding> advice(ReconcileResult report) {

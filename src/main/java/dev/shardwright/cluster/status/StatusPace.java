@@ -37,7 +37,7 @@ public final class StatusPace {
         StatusGate.Decision decision =
                 gate.decide(ResourceID.fromResource(cluster), Optional.ofNullable(cluster.getStatus()), next, now);
         if (decision instanceof StatusGate.Decision.Same) {
-            written();
+            clearRefusals();
         }
         return decision;
     }
@@ -47,7 +47,7 @@ public final class StatusPace {
         return refusalsInARow > 0;
     }
 
-    void written() {
+    void clearRefusals() {
         refusalsInARow = 0;
     }
 

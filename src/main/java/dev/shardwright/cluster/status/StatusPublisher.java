@@ -49,7 +49,7 @@ public final class StatusPublisher {
         ResourceID id = ResourceID.fromResource(cluster);
         try {
             statuses.write(cluster, status, context);
-            pace.written();
+            pace.clearRefusals();
             return Optional.empty();
         } catch (KubernetesClientException e) {
             // If the resource was deleted or changed in the meantime, this is no error: the reconcile of the new

@@ -55,6 +55,11 @@ public record IndexShards(String index, List<Copy> copies) {
             return PENDING.contains(allocation);
         }
 
+        /** Whether a node has tried to start the copy, and has failed. */
+        public boolean hasFailed() {
+            return reason.equals("ALLOCATION_FAILED");
+        }
+
         /** The details of a failed shard are a stack trace, in which the cause is far from both ends. */
         private static String withoutFrames(String details) {
             String[] parts = details.split(", failure ", 2);

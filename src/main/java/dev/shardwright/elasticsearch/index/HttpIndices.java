@@ -206,7 +206,7 @@ public interface HttpIndices extends IndexApi {
     }
 
     @Override
-    default Reply<List<IndexShards>> systemShardStates(List<String> indices) {
+    default Reply<List<IndexShards>> existingShardStates(List<String> indices) {
         return client().ask(Request.get(
                         "/_cluster/state/routing_table?master_timeout=3s&filter_path=routing_table",
                         IndexJson.Routing.class,

@@ -73,7 +73,7 @@ public interface IndexApi {
      * All shard copies of these indices, also of system indices that no request may name. Those that do not exist are
      * left out.
      */
-    Reply<List<IndexShards>> systemShardStates(List<String> indices);
+    Reply<List<IndexShards>> existingShardStates(List<String> indices);
 
     /**
      * Changes settings of an index.

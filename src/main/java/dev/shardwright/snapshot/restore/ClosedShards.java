@@ -28,13 +28,15 @@ record ClosedShards(RestoreRun at, List<String> indices) {
 
     /** This request is not refused if a client has deleted one of the indices. */
     private Stream<IndexShards.Copy> tried() {
-        return at.cluster().ask(api -> api.systemShardStates(indices)).stream()
+        return at.cluster().ask(api -> api.existingShardStates(indices)).stream()
                 .flatMap(index -> index.copies().stream())
                 .filter(copy -> copy.primary() && copy.source().isEmpty() && isTried(copy));
     }
 
     private static Duration longestWait(IndexShards.Copy copy) {
-        return copy.unassigned().filter(ClosedShards::hasFailed).isPresent() ? AFTER_FAILURE : WITHOUT_FAILURE;
+        return copy.unassigned().filter(IndexShards.Unassigned::hasFailed).isPresent()
+                ? AFTER_FAILURE
+                : WITHOUT_FAILURE;
     }
 
     private static boolean isTried(IndexShards.Copy copy) {
@@ -46,10 +48,6 @@ record ClosedShards(RestoreRun at, List<String> indices) {
 
     /** After a failure, the master ignores the copy of that node once. */
     private static boolean isBetweenAttempts(IndexShards.Unassigned why) {
-        return hasFailed(why) && why.allocation().equals("no_valid_shard_copy");
-    }
-
-    private static boolean hasFailed(IndexShards.Unassigned why) {
-        return why.reason().equals("ALLOCATION_FAILED");
+        return why.hasFailed() && why.allocation().equals("no_valid_shard_copy");
     }
 }

@@ -141,7 +141,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         if (at.spec().featureStates().contains(SYNONYMS)) {
             restoreState(false, List.of(SYNONYMS));
             List<String> indices = snapshot.indicesByFeature().getOrDefault(SYNONYMS, List.of());
-            while (!new RestoreProgress(cluster().ask(api -> api.systemShardStates(indices)), List.of())
+            while (!new RestoreProgress(cluster().ask(api -> api.existingShardStates(indices)), List.of())
                     .copying()
                     .isEmpty()) {
                 at.waitFor(new Obstacle(

@@ -61,7 +61,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
         if (system.isEmpty()) {
             return others;
         }
-        List<IndexShards> found = cluster.ask(api -> api.systemShardStates(system));
+        List<IndexShards> found = cluster.ask(api -> api.existingShardStates(system));
         List<String> deleted = new ArrayList<>(system);
         found.forEach(index -> deleted.remove(index.index()));
         if (!deleted.isEmpty()) {
@@ -140,7 +140,7 @@ record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> recoveries)
 
     private Stream<ShardError> errors(Predicate<IndexShards.Copy> which) {
         return primaries().filter(p -> which.test(p.copy())).flatMap(p -> p.copy().unassigned().stream()
-                .filter(why -> why.reason().equals("ALLOCATION_FAILED"))
+                .filter(IndexShards.Unassigned::hasFailed)
                 .map(why -> new ShardError(why.origin(), describe(p))));
     }
 

@@ -74,7 +74,7 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
     }
 
     private boolean comeFromSnapshot(List<String> indices) {
-        boolean isCopying = cluster.ask(api -> api.systemShardStates(indices)).stream()
+        boolean isCopying = cluster.ask(api -> api.existingShardStates(indices)).stream()
                 .flatMap(index -> index.copies().stream())
                 .anyMatch(copy -> isOurs(copy.source()));
         return isCopying || indices.stream().anyMatch(this::wasRecovered);

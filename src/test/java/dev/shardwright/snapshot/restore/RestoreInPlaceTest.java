@@ -101,7 +101,7 @@ class RestoreInPlaceTest {
         overwrite("orders");
         FakeIndex hanging = index("orders");
         AtomicInteger polls = new AtomicInteger();
-        world.operator.before("systemShardStates", () -> {
+        world.operator.before("existingShardStates", () -> {
             hanging.shards.set(0, state);
             polls.incrementAndGet();
         });
