@@ -14,9 +14,7 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
-import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.HttpSecret;
-import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.HttpElasticsearch;
@@ -49,7 +47,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     private final ElasticsearchMonitor monitor;
     private final CertificateWatch certificates;
     private final UpgradeWatch upgrades;
-    private final RoleWatch roles;
+    private final RealmRoles roles;
     private final Optional<SecureSettingsLoader> loader;
     private final Children children;
     private final ClusterDirectory directory;
@@ -71,7 +69,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         this.monitor = monitor;
         this.certificates = certificates;
         this.upgrades = upgrades;
-        this.roles = roles;
+        this.roles = new RealmRoles(children, roles);
         this.loader = loader;
         this.children = children;
         this.directory = directory;
@@ -82,32 +80,9 @@ final class ClusterWatches implements ReconcileSteps.Background {
         followElasticsearch(cluster, result, mode);
         followCertificates(cluster, result);
         loader.ifPresent(l -> loadSecureSettings(l, cluster, result));
-        return Stream.of(followUpgrade(cluster, result), followRoles(cluster, result))
+        return Stream.of(followUpgrade(cluster, result), roles.follow(cluster, result))
                 .flatMap(Optional::stream)
                 .min(Duration::compareTo);
-    }
-
-    /** A write of the realm, and the first answer of the cluster, cause another reconcile. */
-    private Optional<Duration> followRoles(ElasticCluster cluster, ReconcileResult result) {
-        ResourceID id = ResourceID.fromResource(cluster);
-        Optional<RoleChecks> checks = roleChecks(cluster, result);
-        if (checks.isEmpty() || checks.get().roles().isEmpty()) {
-            roles.forget(id);
-            return Optional.empty();
-        }
-        Credentials credentials = result.credentials();
-        if (!credentials.isStored(Names.fileRealm(id.getName()))
-                || result.seen().elasticsearch().known().isEmpty()
-                || result.seen().pods().isEmpty()) {
-            return Optional.empty();
-        }
-        return SecretData.text(credentials.stored().apply(Names.operatorUser(id.getName())), RoleChecks.PASSWORD)
-                .map(password -> roles.follow(id, checks.get(), new RoleRequests(target(cluster, result), password)));
-    }
-
-    private static Optional<RoleChecks> roleChecks(ElasticCluster cluster, ReconcileResult result) {
-        return RoleChecks.of(
-                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
     }
 
     /** While an upgrade is checked, users change what prevents it, and no event reports that. */
@@ -186,9 +161,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                 result.seen().pods().size() > target.endpoints().size(),
                 SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
                         .orElse(""),
-                roleChecks(cluster, result)
-                        .map(checks -> roles.defined(ResourceID.fromResource(cluster), checks))
-                        .orElse(Map.of()),
+                roles.defined(cluster, result),
                 children.own(Secret.class, cluster, UserNames.accounts(name))
                         .map(accounts -> accounts.getMetadata().getResourceVersion()));
     }

@@ -144,15 +144,15 @@ public record Credentials(
                 allWarnings);
     }
 
-    /** Whether the stored Secret of this name had the desired content before this reconcile. */
-    public boolean isStored(String name) {
-        return secrets.stream()
-                .filter(secret -> secret.getMetadata().getName().equals(name))
-                .anyMatch(secret -> stored.apply(name)
-                        .map(Secret::getData)
-                        .filter(data ->
-                                data.entrySet().containsAll(secret.getData().entrySet()))
-                        .isPresent());
+    /** Whether this Secret has the content of the desired one with its name. */
+    public boolean isDesired(Secret existing) {
+        String name = existing.getMetadata().getName();
+        return existing.getData() != null
+                && secrets.stream()
+                        .filter(secret -> secret.getMetadata().getName().equals(name))
+                        .anyMatch(secret -> existing.getData()
+                                .entrySet()
+                                .containsAll(secret.getData().entrySet()));
     }
 
     /** Without the password, because this text may be written to a log. */

@@ -1,0 +1,59 @@
+package dev.shardwright.cluster;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.security.RoleChecks;
+import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.elasticsearch.role.RoleState;
+import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.cache.Children;
+import dev.shardwright.kubernetes.secrets.SecretData;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Has the roles of a spec checked once they are in the stored realm. It reads the Secrets as they are after the
+ * reconcile, because the operator's own write causes no event, so the next reconcile can be an hour away.
+ */
+record RealmRoles(Children children, RoleWatch watch) {
+
+    /** Returns the time until the next check. The first answer of the cluster causes another reconcile. */
+    Optional<Duration> follow(ElasticCluster cluster, ReconcileResult result) {
+        ResourceID id = ResourceID.fromResource(cluster);
+        Optional<RoleChecks> checks = checks(cluster, result);
+        if (checks.isEmpty() || checks.get().roles().isEmpty()) {
+            watch.forget(id);
+            return Optional.empty();
+        }
+        boolean isStored = children.own(Secret.class, cluster, Names.fileRealm(id.getName()))
+                .filter(result.credentials()::isDesired)
+                .isPresent();
+        if (!isStored
+                || result.seen().elasticsearch().known().isEmpty()
+                || result.seen().pods().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Secret> user = children.own(Secret.class, cluster, Names.operatorUser(id.getName()));
+        return SecretData.text(user, RoleChecks.PASSWORD)
+                .map(password -> new RoleRequests(ClusterWatches.target(cluster, result), password))
+                .map(requests -> watch.follow(id, checks.get(), requests));
+    }
+
+    /** The state of each role that the spec defines; empty while there is no answer about its current definition. */
+    Map<String, Optional<RoleState>> defined(ElasticCluster cluster, ReconcileResult result) {
+        return checks(cluster, result)
+                .map(checks -> watch.defined(ResourceID.fromResource(cluster), checks))
+                .orElse(Map.of());
+    }
+
+    void forget(ResourceID cluster) {
+        watch.forget(cluster);
+    }
+
+    private static Optional<RoleChecks> checks(ElasticCluster cluster, ReconcileResult result) {
+        return RoleChecks.of(
+                cluster.getSpec().auth(), secret -> result.seen().userSecrets().getOrDefault(secret, Optional.empty()));
+    }
+}
