@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EndToEnd
 @Tag("full")
 @DisplayName("Combinations")
+@Order(EndToEnd.LONGEST)
 class CombinationsTest {
     /** A run of the schedule is due in this time. */
     private static final Duration ONE_RUN = Duration.ofSeconds(70);

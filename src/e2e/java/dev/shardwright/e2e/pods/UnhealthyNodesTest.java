@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @EndToEnd
 @Tag("full")
 @DisplayName("A node that hangs, or cannot write to its volume")
+@Order(EndToEnd.LONGEST)
 class UnhealthyNodesTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single").withoutOwnIndices();
     private static final String EARLIER_PROBE =

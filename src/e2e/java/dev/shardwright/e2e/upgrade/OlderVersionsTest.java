@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EndToEnd
 @Tag("full")
 @DisplayName("Older versions")
+@Order(EndToEnd.LONGEST)
 class OlderVersionsTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 @EndToEnd
 @Tag("full")
 @DisplayName("ElasticUser")
+@Order(EndToEnd.LONGEST)
 class ElasticUserTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final Duration END_OF_ACCESS = Duration.ofMinutes(2);

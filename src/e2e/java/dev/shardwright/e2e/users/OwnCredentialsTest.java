@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 @EndToEnd
 @DisplayName("Passwords, user files and roles from Secrets of the user")
 @Tag("full")
+@Order(EndToEnd.LONGEST)
 class OwnCredentialsTest {
     private static final Duration FILES = Duration.ofMinutes(5);
     private static final String SUPPLIED = "single-elastic-user";
