@@ -1,6 +1,7 @@
 package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.RoleChecks;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.elasticsearch.role.RoleState;
@@ -27,10 +28,7 @@ record RealmRoles(Children children, RoleWatch watch) {
             watch.forget(id);
             return Optional.empty();
         }
-        boolean isStored = children.own(Secret.class, cluster, Names.fileRealm(id.getName()))
-                .filter(result.credentials()::isDesired)
-                .isPresent();
-        if (!isStored
+        if (!hasRolesOfSpec(cluster, result.credentials())
                 || result.seen().elasticsearch().known().isEmpty()
                 || result.seen().pods().isEmpty()) {
             return Optional.empty();
@@ -50,6 +48,16 @@ record RealmRoles(Children children, RoleWatch watch) {
 
     void forget(ResourceID cluster) {
         watch.forget(cluster);
+    }
+
+    /** With a problem, a new realm can keep the roles of an earlier spec. Another reconcile follows within a minute. */
+    private boolean hasRolesOfSpec(ElasticCluster cluster, Credentials credentials) {
+        String realm = Names.fileRealm(cluster.getMetadata().getName());
+        return credentials.problems().isEmpty()
+                ? children.own(Secret.class, cluster, realm)
+                        .filter(credentials::isDesired)
+                        .isPresent()
+                : credentials.isStored(realm);
     }
 
     private static Optional<RoleChecks> checks(ElasticCluster cluster, ReconcileResult result) {

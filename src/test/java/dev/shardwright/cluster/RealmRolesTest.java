@@ -59,8 +59,7 @@ class RealmRolesTest {
     @Test
     void checksContinueAfterAnotherKindHasAddedALogin() {
         reconcile();
-        RealmLogin login = RealmLogin.of("dashboards", "dashboards", "password", List.of("kibana_system"), true);
-        additions = new RealmAdditions(List.of(login), Set.of());
+        addLogin();
         assertThat(reconcile()).contains(RoleWatch.ARRIVAL);
     }
 
@@ -70,6 +69,22 @@ class RealmRolesTest {
         shop.put("roles.yml", "reader: {cluster: [monitr]}");
         writes = false;
         assertThat(reconcile()).isEmpty();
+    }
+
+    @Test
+    void realmThatKeepsTheEarlierRolesStartsNoCheck() {
+        reconcile();
+        HasMetadata before = stored.get("es-file-realm");
+        shop.put("roles.yml", "reader: {cluster: [monitr]}");
+        shop.put("password", "x".repeat(100));
+        addLogin();
+        assertThat(reconcile()).isEmpty();
+        assertThat(stored.get("es-file-realm")).isNotEqualTo(before);
+    }
+
+    private void addLogin() {
+        RealmLogin login = RealmLogin.of("dashboards", "dashboards", "password", List.of("kibana_system"), true);
+        additions = new RealmAdditions(List.of(login), Set.of());
     }
 
     private Optional<Duration> reconcile() {
@@ -87,7 +102,6 @@ class RealmRolesTest {
                 Optional.empty(),
                 false,
                 Fixtures.NOW);
-        assertThat(credentials.problems()).isEmpty();
         if (writes) {
             credentials.secrets().forEach(secret -> cache.remember(Secret.class, secret, Optional.empty()));
         }

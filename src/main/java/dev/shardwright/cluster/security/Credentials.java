@@ -144,6 +144,11 @@ public record Credentials(
                 allWarnings);
     }
 
+    /** Whether the stored Secret of this name had the desired content before this reconcile. */
+    public boolean isStored(String name) {
+        return stored.apply(name).filter(this::isDesired).isPresent();
+    }
+
     /** Whether this Secret has the content of the desired one with its name. */
     public boolean isDesired(Secret existing) {
         String name = existing.getMetadata().getName();

@@ -170,7 +170,8 @@ class UserFilesTest {
         assertThat(password).isNotEqualTo(now.operatorPassword());
         assertThat(members().lines().filter(line -> line.contains(RoleChecks.USER)))
                 .containsExactly("reader:" + user, "shardwright_role_check:shardwright-role-check");
-        assertThat(store.dryRun().isDesired(store.own.get("es-file-realm"))).isTrue();
+        assertThat(now.isStored("es-file-realm")).isFalse();
+        assertThat(store.dryRun().isStored("es-file-realm")).isTrue();
         store.specify("");
         store.reconcile();
         assertThat(store.text("es-file-realm", "users").orElseThrow()).doesNotContain(RoleChecks.USER);
