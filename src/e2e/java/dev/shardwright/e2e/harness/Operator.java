@@ -123,7 +123,8 @@ public final class Operator {
         body.run();
     }
 
-    private void awaitLeader() {
+    /** Waits until a pod is ready and holds the lease. */
+    public void awaitLeader() {
         awaitReady();
         Waiting.until("a leader", START, () -> "", () -> leaseHolder(pods()).isPresent());
     }

@@ -37,7 +37,7 @@ class OperatorKilledDuringChangeTest {
     private static final Duration LONG = Duration.ofMinutes(20);
 
     @Test
-    @DisplayName("operator SIGKILLed every 20 s while a cluster of three is upgraded, grows and shrinks")
+    @DisplayName("operator SIGKILLed after each 20 s of work while a cluster of three is upgraded, grows and shrinks")
     @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void operatorKilledWhileUpgradingAndScaling(TestNamespaces namespaces, Operator operator, Figures figures) {
         ClusterManifest old = MIXED.withVersion(AVAILABLE.previousMajor());
@@ -45,7 +45,7 @@ class OperatorKilledDuringChangeTest {
         Leftovers before = Leftovers.of(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
-            try (Repeatedly kills = Repeatedly.every("SIGKILL to the operator", BETWEEN_KILLS, operator::kill)) {
+            try (Repeatedly kills = Repeatedly.every("SIGKILL to the operator", BETWEEN_KILLS, () -> kill(operator))) {
                 applyAndWait(cluster, MIXED, LONG);
                 assertThat(cluster.status().orElseThrow().version()).isEqualTo(AVAILABLE.newest());
                 applyAndWait(cluster, replicas(MIXED, "node", 4), LONG);
@@ -61,5 +61,11 @@ class OperatorKilledDuringChangeTest {
                     .as("restarts")
                     .isEqualTo(3);
         }
+    }
+
+    /** The interval begins when the next operator leads. On a busy machine, its start alone can take longer. */
+    private static void kill(Operator operator) {
+        operator.kill();
+        operator.awaitLeader();
     }
 }
