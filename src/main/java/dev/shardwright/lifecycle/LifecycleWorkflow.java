@@ -112,7 +112,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     }
 
     private void manage(ParsedSpec parsed) {
-        failures.values().removeIf(failure -> !run.now().isBefore(failure.until()));
+        Instant start = run.now();
+        failures.values().removeIf(failure -> !start.isBefore(failure.until()));
         Optional<IndexStep> merge = current(Action.Optimize).filter(this::isMerging);
         proof = references.api().read(ProofRule.identity(run.resource())).map(ProofRule::new);
         LifecyclePlan plan = plan(parsed);
@@ -134,7 +135,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 .map(hours -> hours.next(run.now()));
         if (due.isEmpty() || quiet.isPresent()) {
             run.write(report().planned(plan, quiet.map(time -> "the quiet hours begin at " + time)));
-            run.repeatAfter(pause(plan, quiet));
+            run.repeatAfter(pause(plan, quiet, start));
             return;
         }
         Optional<String> obstacle =
@@ -200,8 +201,12 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 run.now());
     }
 
-    /** The time until the next change, or until something may be possible that is not possible now. */
-    private Duration pause(LifecyclePlan plan, Optional<Instant> quiet) {
+    /**
+     * The time until the next change, or until something may be possible that is not possible now.
+     *
+     * @param start when this attempt began. It may have missed what has become due since
+     */
+    private Duration pause(LifecyclePlan plan, Optional<Instant> quiet, Instant start) {
         boolean awaitsSnapshot = plan.kept().stream()
                 .map(index -> index.reason())
                 .anyMatch(reason -> reason.equals(LifecycleReason.AwaitsSnapshot.name())
@@ -213,9 +218,10 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         return quiet.or(() -> Stream.concat(
                                 plan.steps().stream().map(Step::at),
                                 failures.values().stream().map(Failure::until))
-                        .filter(at -> at.isAfter(run.now()))
+                        .filter(at -> at.isAfter(start))
                         .min(Comparator.naturalOrder()))
-                .map(next -> Duration.between(run.now(), next).plus(AT_ONCE))
+                .map(next -> Duration.between(run.now(), next))
+                .map(left -> left.isNegative() ? AT_ONCE : left.plus(AT_ONCE))
                 .filter(next -> next.compareTo(longest) < 0)
                 .orElse(longest);
     }

@@ -6,7 +6,9 @@ import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,25 @@ class LifecycleWorkflowTest {
         assertThat(world.status().current()).isNull();
         assertThat(world.next()).first().isEqualTo("Optimize app-2026.05.01 2026-05-03T00:00:00Z");
         assertThat(world.ready()).startsWith("True Managing: the rules are applied; next: optimize app-2026.05.01");
+    }
+
+    /** Each request takes a second, so the change becomes due at each point of the first attempt. */
+    @Test
+    void changeThatBecomesDueDuringAnAttemptIsMadeAtOnce() {
+        for (int early = 1; early <= 20; early++) {
+            LifecycleWorld slow = new LifecycleWorld(LifecycleWorld.ALL_RULES);
+            FakeIndex index = slow.add("app-2026.05.01", 3);
+            slow.clock.advance(Duration.between(slow.instant(), Instant.parse("2026-05-03T00:00:00Z"))
+                    .minusSeconds(early));
+            slow.operator.outcomes = receiver -> {
+                slow.clock.advance(Duration.ofSeconds(1));
+                return RequestOutcome.Answered;
+            };
+
+            slow.runFor(Duration.ofMinutes(5));
+
+            assertThat(index.isBlocked()).as("started %d s early", early).isTrue();
+        }
     }
 
     @Test
