@@ -25,6 +25,7 @@ final class CatchUpSteps {
     /** Starts the first round when the user wants the cutover, and every index can be copied. */
     void waitForCutover() {
         if (CatchUp.isStuck(context.migration())) {
+            context.createService();
             throw new WaitingException(
                     SnapshotReason.BlockTooLong, context.report().blockTooLong());
         }

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -362,6 +363,17 @@ class MigrationWorkflowTest {
         assertThat(waits.operator.requests).isEqualTo(requests);
         assertThat(waits.attempts).isEqualTo(attempts + 1);
         assertThat(waits.move(Move.Proceed).run(LONG).result()).isEqualTo("True Switched");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Wait,Waiting", "Proceed,BlockTooLong"})
+    void aDeletedServiceComesBackWhileTheUserDecides(Move move, String reason) {
+        ControlledMigration waits =
+                new ControlledMigration("cutover: {move: " + move + ", maxBlockSeconds: 100, " + SERVICE + "}");
+        waits.children.fastest = 150_000;
+        waits.run(LONG).service = Optional.empty();
+        assertThat(waits.run(MINUTE).result()).isEqualTo("Unknown " + reason);
+        assertThat(waits.service.map(s -> s.getSpec().getExternalName())).contains("old.example.org");
     }
 
     @Test
