@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Asks whether the operator has an optional permission, at most once a minute for a namespace. */
 public final class PermissionCheck {
-    private static final Duration ASK_AGAIN = Duration.ofMinutes(1);
+    /** A changed permission causes no event. */
+    public static final Duration ASK_AGAIN = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
     private final OptionalPermission permission;

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleSpec;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.kubernetes.Timestamps;
+import dev.shardwright.kubernetes.client.PermissionCheck;
 import dev.shardwright.kubernetes.status.StalledRule;
 import dev.shardwright.snapshot.schedule.ScheduleView.Failure;
 import java.time.Instant;
@@ -64,6 +65,8 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         boolean isRecorded = run.times().hasTimesOf(runs) && drill.times().hasTimesOf(drills);
 
         List<String> notes = new ArrayList<>();
+        Optional<Instant> asksAgain =
+                view.mayDrill() ? Optional.empty() : Optional.of(now.plus(PermissionCheck.ASK_AGAIN));
         if (!view.mayDrill()) {
             notes.add("drills are skipped: " + TemporaryCluster.NOT_ALLOWED);
         }
@@ -99,6 +102,7 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
                                         drillRetry,
                                         drillEnds,
                                         stalls,
+                                        asksAgain,
                                         retention.flatMap(RetentionRule::nextExpiry))
                                 .flatMap(Optional::stream),
                         delayed.stream().map(Failure::until))

@@ -369,6 +369,13 @@ class DrillRuleTest {
     }
 
     @Test
+    void missingPermissionIsAskedForAgainBecauseAGrantCausesNoEvent() {
+        Scene scene = ready(THROW_AWAY);
+        scene.mayDrill = false;
+        assertThat(scene.settled(DUE).again()).contains(Scene.at(DUE).plusSeconds(60));
+    }
+
+    @Test
     void clusterIsNotCreatedAgainOnceTheRestoreHasStarted() {
         Scene scene = ready(THROW_AWAY);
         end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "Unknown", "Restoring");
