@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has the roles of a spec checked once they are in the stored realm. It reads the Secrets as they are after the
- * reconcile, because the operator's own write causes no event, so the next reconcile can be an hour away.
+ * Starts the checks of the roles of a spec once they are in the stored realm. It reads the Secrets as they are after
+ * the reconcile, because the operator's own write causes no event, so the next reconcile can be an hour away.
  */
 record RealmRoles(Children children, RoleWatch watch) {
 
