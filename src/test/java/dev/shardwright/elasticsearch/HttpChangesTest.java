@@ -85,6 +85,17 @@ class HttpChangesTest extends OneServerTest {
                 .contains("retry_failed=true", "filter_path=acknowledged"));
     }
 
+    @Test
+    void aReplicaIsAssignedWithACommandThatCannotReplaceAPrimary() {
+        server.answers(200, "{\"acknowledged\":true}");
+        assertThat(required(api.assignReplica("logs", 2, "es-1")).asOptional()).isPresent();
+        assertThat(server.sent()).singleElement().satisfies(sent -> assertThat(sent)
+                .startsWith("POST /_cluster/reroute?")
+                .contains("filter_path=acknowledged")
+                .endsWith(
+                        "{\"commands\":[{\"allocate_replica\":{\"index\":\"logs\",\"shard\":2,\"node\":\"es-1\"}}]}"));
+    }
+
     static Stream<Arguments> refusals() {
         return changes()
                 .flatMap(change -> Stream.of(

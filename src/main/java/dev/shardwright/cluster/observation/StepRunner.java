@@ -109,6 +109,8 @@ final class StepRunner {
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RetryFailedShards retry -> "Retrying failed shards";
+            case ElasticsearchStep.AssignReplica(var index, var shard, var node) ->
+                "Assigning a replica of " + index + "[" + shard + "] to " + node;
             case ElasticsearchStep.RegisterRestart restart -> "Registering a restart";
             case ElasticsearchStep.RegisterRemoval removal -> "Registering a removal";
             case ElasticsearchStep.ForgetShutdown forget -> "Removing the registration of a shutdown";

@@ -53,10 +53,12 @@ final class WaitingShard {
             due = atOnce ? now : now.plus(SOON);
         }
         if (details.isPresent()) {
+            // If Elasticsearch has left one replica unassigned without a reason, it has probably left others too.
+            boolean wasIdle = explanation.flatMap(AllocationExplanation::target).isPresent();
             if (waitFor(choose(details.get().table(), details.get().settings().draining(), health))) {
                 boolean isUrgent = waiting.filter(c -> c.node().isPresent() || hasFailed(c))
                         .isPresent();
-                due = atOnce || isUrgent ? now : now.plus(INTERVAL);
+                due = atOnce || isUrgent || wasIdle ? now : now.plus(INTERVAL);
             }
         } else if (health.unassignedShards() == 0 || (!isRed && health.numberOfNodes() == 1)) {
             waitFor(Optional.empty());

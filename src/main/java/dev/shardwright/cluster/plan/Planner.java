@@ -30,6 +30,7 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DamageRule;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
+import dev.shardwright.cluster.plan.rules.IdleReplicaRule;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TrialPlanner;
@@ -155,6 +156,10 @@ public final class Planner {
             steps.addAll(MoveRegistration.additions(s, nodes));
         }
         steps.addAll(ShutdownPlanner.ended(s, nodes));
+        if (mayChange) {
+            // Last, so that a refusal holds up no other step.
+            IdleReplicaRule.step(s).ifPresent(steps::add);
+        }
         return new Plan(
                 bootstrap,
                 PoolSizes.of(s, mayAct ? removable(nodes) : Set.of()),

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param failure the error with which the copy has failed on a node; may be empty
  * @param stored the best files that a node has of a primary shard
  * @param since when the copy became unassigned, by the clock of the elected master
+ * @param target the node that could take the unassigned copy now; empty if there is none
  */
 public record AllocationExplanation(
         String shard,
@@ -27,7 +28,8 @@ public record AllocationExplanation(
         Map<String, String> refusals,
         String failure,
         Optional<StoredCopy> stored,
-        Optional<Instant> since) {
+        Optional<Instant> since,
+        Optional<String> target) {
     /** This decider refuses each node that has another copy of the shard. */
     private static final String SAME_SHARD = "same_shard";
 
@@ -47,7 +49,7 @@ public record AllocationExplanation(
 
     public AllocationExplanation(
             String shard, String decision, String summary, Map<String, String> refusals, String failure) {
-        this(shard, decision, summary, refusals, failure, Optional.empty(), Optional.empty());
+        this(shard, decision, summary, refusals, failure, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The explanation for a copy that has not failed. */
@@ -107,6 +109,7 @@ public record AllocationExplanation(
                 && decision.equals(other.decision)
                 && failure.isEmpty() == other.failure.isEmpty()
                 && stored.equals(other.stored)
+                && target.equals(other.target)
                 && refusals.keySet().equals(other.refusals.keySet());
     }
 

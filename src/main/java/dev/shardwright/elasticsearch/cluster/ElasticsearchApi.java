@@ -61,7 +61,7 @@ public interface ElasticsearchApi extends StateApi {
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
 
-    /** Why a copy is not assigned, or does not leave a node that is being drained. It only improves messages. */
+    /** Why a copy is not assigned, or does not leave a node that is being drained. */
     Reply<AllocationExplanation> explain(ShardCopy copy);
 
     /** Nodes that are registered to stop. */
@@ -81,6 +81,9 @@ public interface ElasticsearchApi extends StateApi {
 
     /** Lets Elasticsearch try again to start the shard copies that it has given up. */
     Reply<Outcome<Done>> retryFailedShards();
+
+    /** Starts an unassigned replica on this node. Elasticsearch checks its rules, except allocation.enable and throttling. */
+    Reply<Outcome<Done>> assignReplica(String index, int shard, String nodeName);
 
     /** Registers that a node is about to restart, so that Elasticsearch waits before it allocates its shards again. */
     Reply<Outcome<Done>> registerRestart(String nodeId, String reason);

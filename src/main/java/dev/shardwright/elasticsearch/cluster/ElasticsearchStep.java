@@ -83,6 +83,13 @@ public sealed interface ElasticsearchStep {
         }
     }
 
+    record AssignReplica(String index, int shard, String node) implements ElasticsearchStep {
+        @Override
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
+            return api.assignReplica(index, shard, node);
+        }
+    }
+
     record RegisterRestart(String nodeId, String reason) implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {

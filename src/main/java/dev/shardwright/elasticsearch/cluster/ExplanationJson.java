@@ -22,6 +22,7 @@ record ExplanationJson(
         Optional<String> canMoveToOtherNode,
         Optional<String> moveExplanation,
         Optional<UnassignedInfo> unassignedInfo,
+        Optional<TargetNode> targetNode,
         Optional<List<NodeDecision>> nodeAllocationDecisions) {
     private static final int LONGEST = 500;
 
@@ -36,6 +37,8 @@ record ExplanationJson(
             Pattern.compile("(CorruptIndex|TranslogCorrupted|TruncatedTranslog)Exception");
 
     record UnassignedInfo(Optional<String> at, Optional<String> details) {}
+
+    record TargetNode(String name) {}
 
     record NodeDecision(Optional<String> nodeName, Optional<List<Decider>> deciders, Optional<Store> store) {}
 
@@ -66,7 +69,8 @@ record ExplanationJson(
                         .flatMap(node -> storedOn(node).stream())
                         .min(Comparator.comparing((StoredCopy copy) -> !copy.inSync())
                                 .thenComparing(StoredCopy::node)),
-                unassignedInfo.flatMap(UnassignedInfo::at).flatMap(Timestamps::parse));
+                unassignedInfo.flatMap(UnassignedInfo::at).flatMap(Timestamps::parse),
+                canAllocate.filter("yes"::equals).flatMap(yes -> targetNode).map(TargetNode::name));
     }
 
     /** A node finds a damaged translog only when it starts the copy, so its store reports no error. */

@@ -2,6 +2,7 @@ package dev.shardwright.elasticsearch.cluster;
 
 import co.elastic.clients.elasticsearch.cluster.DeleteVotingConfigExclusionsRequest;
 import co.elastic.clients.elasticsearch.cluster.PostVotingConfigExclusionsRequest;
+import co.elastic.clients.elasticsearch.cluster.RerouteRequest;
 import co.elastic.clients.elasticsearch.nodes.ReloadSecureSettingsRequest;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -188,7 +189,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
                 "/_cluster/allocation/explain?filter_path=index,shard,can_allocate,allocate_explanation,"
                         + "can_move_to_other_node,move_explanation,node_allocation_decisions.deciders,"
                         + "unassigned_info.at,unassigned_info.details,node_allocation_decisions.node_name,"
-                        + "node_allocation_decisions.store",
+                        + "node_allocation_decisions.store,target_node.name",
                 body.toString(),
                 ExplanationJson.class,
                 ExplanationJson::meaning));
@@ -245,13 +246,22 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
         return change(Request.silent(DeleteVotingConfigExclusionsRequest._ENDPOINT, clear));
     }
 
-    /** Without the filter, versions before 9 answer with the whole routing table. */
     @Override
     public Reply<Outcome<Done>> retryFailedShards() {
+        return reroute(RerouteRequest.of(request -> request.retryFailed(true)));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> assignReplica(String index, int shard, String nodeName) {
+        return reroute(RerouteRequest.of(request -> request.commands(command -> command.allocateReplica(
+                replica -> replica.index(index).shard(shard).node(nodeName)))));
+    }
+
+    /** Without the filter, versions before 9 answer with the whole routing table. */
+    private Reply<Outcome<Done>> reroute(RerouteRequest request) {
         Map<String, String> parameters = Map.of("master_timeout", "2s", "timeout", "2s", "filter_path", "acknowledged");
         return change(Request.confirmed(
-                parameters,
-                es -> es.cluster().reroute(request -> request.retryFailed(true)).acknowledged()));
+                parameters, es -> es.cluster().reroute(request).acknowledged()));
     }
 
     @Override

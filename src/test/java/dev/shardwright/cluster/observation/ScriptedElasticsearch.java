@@ -73,6 +73,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     Optional<Long> shardSize = Optional.of(77L);
     WriteBlocks writeBlocks = WriteBlocks.NONE;
     Map<String, String> refusals = Map.of("filter", "no node matches");
+    Optional<String> target = Optional.empty();
     final Map<String, ErrorResponse> refused = new HashMap<>(); // by request name
     final List<List<String>> askedForSetups = new ArrayList<>();
     Reply<List<NodeSetup>> setups = Reply.answer(List.of());
@@ -173,7 +174,17 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
 
     @Override
     public Reply<AllocationExplanation> explain(ShardCopy copy) {
-        return reply("explain", new AllocationExplanation(copy.index() + "[" + copy.shard() + "]", "no", "", refusals));
+        return reply(
+                "explain",
+                new AllocationExplanation(
+                        copy.index() + "[" + copy.shard() + "]",
+                        target.isPresent() ? "yes" : "no",
+                        "",
+                        refusals,
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        target));
     }
 
     @Override
@@ -209,6 +220,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<Outcome<Done>> retryFailedShards() {
         return change("retry", () -> {});
+    }
+
+    @Override
+    public Reply<Outcome<Done>> assignReplica(String index, int shard, String nodeName) {
+        return change("assign", () -> {});
     }
 
     @Override

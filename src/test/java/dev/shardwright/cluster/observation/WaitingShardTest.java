@@ -51,6 +51,19 @@ class WaitingShardTest {
     }
 
     @Test
+    void onlyTheFirstIdleReplicaWaitsAMinuteForItsExplanation() {
+        fake.target = Optional.of("d-1");
+        lacks(Status.YELLOW);
+        poll(Depth.SHARDS, 1);
+        lacks(Status.YELLOW, "a/0: d-0 -", "b/0: d-0 -");
+        assertThat(poll(Depth.SHARDS, 6)).isEmpty();
+        assertThat(poll(Depth.SHARDS, 1)).contains("a[0]");
+
+        lacks(Status.YELLOW, "a/0: d-0 ~d-1", "b/0: d-0 -");
+        assertThat(poll(Depth.SHARDS, 1)).contains("b[0]");
+    }
+
+    @Test
     void replicasOfASingleNodeCostNoRequest() {
         fake.nodes = fake.nodes.subList(1, 2);
         lacks(Status.YELLOW, "b/0: m-0 -");

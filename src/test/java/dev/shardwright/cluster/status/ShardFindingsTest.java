@@ -157,7 +157,14 @@ class ShardFindingsTest extends ReconciledOverTime {
 
     private static Scene red(String decision, Map<String, String> refusals, Optional<StoredCopy> copy, int seconds) {
         var why = new AllocationExplanation(
-                "logs[0]", decision, "", refusals, "error", copy, Optional.of(NOW.minusSeconds(seconds)));
+                "logs[0]",
+                decision,
+                "",
+                refusals,
+                "error",
+                copy,
+                Optional.of(NOW.minusSeconds(seconds)),
+                Optional.empty());
         return scene(Status.RED, why, "logs/0: -", "other/0: ~es-data-1");
     }
 

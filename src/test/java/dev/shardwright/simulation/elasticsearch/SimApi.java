@@ -305,6 +305,11 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
+    public Reply<Outcome<Done>> assignReplica(String index, int shard, String nodeName) {
+        throw new AssertionError("the simulated master assigns each copy that it can, so it names no node for one");
+    }
+
+    @Override
     public Reply<Outcome<Done>> registerRestart(String nodeId, String reason) {
         return change("register restart of " + nodeId, () -> register(nodeId, "restart", reason));
     }
