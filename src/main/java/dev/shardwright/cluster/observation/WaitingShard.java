@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ final class WaitingShard {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration SOON = Duration.ofSeconds(15);
 
+    /** How many other replicas are asked about in one interval, while Elasticsearch refuses the chosen one. */
+    private static final int OTHERS = 10;
+
     private Optional<ShardCopy> waiting = Optional.empty();
     private Optional<AllocationExplanation> explanation = Optional.empty();
     private Instant due = Instant.MIN;
@@ -28,6 +32,9 @@ final class WaitingShard {
 
     /** The number of unassigned copies when Elasticsearch last refused the waiting one; otherwise zero. */
     private int refusedAmong;
+
+    /** Counts the requests about other replicas, so that each gets its turn. */
+    private int turn;
 
     /** An explanation is outdated when one of these changes. */
     private record Situation(ClusterHealth.Status status, Set<String> processes) {}
@@ -55,7 +62,10 @@ final class WaitingShard {
         if (details.isPresent()) {
             // If Elasticsearch has left one replica unassigned without a reason, it has probably left others too.
             boolean wasIdle = explanation.flatMap(AllocationExplanation::target).isPresent();
-            if (waitFor(choose(details.get().table(), details.get().settings().draining(), health))) {
+            ShardTable table = details.get().table();
+            boolean staysIdle =
+                    wasIdle && waiting.filter(replicas(table)::contains).isPresent();
+            if (!staysIdle && waitFor(choose(table, details.get().settings().draining(), health))) {
                 boolean isUrgent = waiting.filter(c -> c.node().isPresent() || hasFailed(c))
                         .isPresent();
                 due = atOnce || isUrgent || wasIdle ? now : now.plus(INTERVAL);
@@ -75,6 +85,39 @@ final class WaitingShard {
                     .ifPresent(state -> waitFor(choose(new ShardTable(state.shards()), Set.of(), health)));
         }
         waiting.ifPresent(copy -> explain(api, copy, health));
+        if (refusedAmong > 0) {
+            details.ifPresent(read -> findIdle(api, replicas(read.table())));
+        }
+    }
+
+    /** A refused replica must not hide one that could be assigned: during an upgrade, both kinds occur together. */
+    private void findIdle(ElasticsearchApi api, List<ShardCopy> replicas) {
+        List<ShardCopy> others = new ArrayList<>(replicas);
+        if (waiting.filter(others::remove).isEmpty()) {
+            return;
+        }
+        for (int asked = 0; asked < Math.min(OTHERS, others.size()); asked++) {
+            ShardCopy copy = others.get(Math.floorMod(turn++, others.size()));
+            Optional<AllocationExplanation> answer = api.explain(copy).asOptional();
+            if (answer.isEmpty()) {
+                return;
+            }
+            if (answer.get().target().isPresent()) {
+                waitFor(Optional.of(copy));
+                explanation = answer;
+                return;
+            }
+        }
+    }
+
+    /** The unassigned replicas of started primaries. */
+    private static List<ShardCopy> replicas(ShardTable table) {
+        return table.notStarted().stream()
+                .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
+                .filter(copy -> table.others(copy).anyMatch(ShardCopy::isActive))
+                .map(WaitingShard::withoutChangingParts)
+                .distinct()
+                .toList();
     }
 
     /** Returns whether it is another copy than before. */
@@ -123,7 +166,11 @@ final class WaitingShard {
                     .filter(copy -> table.others(copy).anyMatch(ShardCopy::isActive))
                     .min(failedFirst.thenComparing(placeableFirst));
         }
-        return chosen.map(copy -> new ShardCopy(
+        return chosen.map(WaitingShard::withoutChangingParts);
+    }
+
+    private static ShardCopy withoutChangingParts(ShardCopy copy) {
+        return new ShardCopy(
                 copy.index(),
                 copy.shard(),
                 copy.primary(),
@@ -131,7 +178,7 @@ final class WaitingShard {
                 copy.node(),
                 Optional.empty(),
                 Optional.empty(),
-                copy.history()));
+                copy.history());
     }
 
     private static boolean hasFailed(ShardCopy copy) {

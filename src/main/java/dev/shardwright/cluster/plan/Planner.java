@@ -156,7 +156,7 @@ public final class Planner {
             steps.addAll(MoveRegistration.additions(s, nodes));
         }
         steps.addAll(ShutdownPlanner.ended(s, nodes));
-        if (mayChange) {
+        if (mayChange && !nodes.stream().allMatch(NodePlan::isDone)) {
             // Last, so that a refusal holds up no other step.
             IdleReplicaRule.step(s).ifPresent(steps::add);
         }

@@ -73,7 +73,10 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     Optional<Long> shardSize = Optional.of(77L);
     WriteBlocks writeBlocks = WriteBlocks.NONE;
     Map<String, String> refusals = Map.of("filter", "no node matches");
-    Optional<String> target = Optional.empty();
+
+    /** The node that could take an unassigned copy, by index. */
+    Map<String, String> freeNodes = Map.of();
+
     final Map<String, ErrorResponse> refused = new HashMap<>(); // by request name
     final List<List<String>> askedForSetups = new ArrayList<>();
     Reply<List<NodeSetup>> setups = Reply.answer(List.of());
@@ -174,6 +177,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
 
     @Override
     public Reply<AllocationExplanation> explain(ShardCopy copy) {
+        Optional<String> target = Optional.ofNullable(freeNodes.get(copy.index()));
         return reply(
                 "explain",
                 new AllocationExplanation(

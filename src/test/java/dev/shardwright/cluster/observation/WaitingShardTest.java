@@ -8,7 +8,9 @@ import dev.shardwright.cluster.observation.ClusterReadings.Depth;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,7 +54,7 @@ class WaitingShardTest {
 
     @Test
     void onlyTheFirstIdleReplicaWaitsAMinuteForItsExplanation() {
-        fake.target = Optional.of("d-1");
+        fake.freeNodes = Map.of("a", "d-1", "b", "d-1");
         lacks(Status.YELLOW);
         poll(Depth.SHARDS, 1);
         lacks(Status.YELLOW, "a/0: d-0 -", "b/0: d-0 -");
@@ -61,6 +63,19 @@ class WaitingShardTest {
 
         lacks(Status.YELLOW, "a/0: d-0 ~d-1", "b/0: d-0 -");
         assertThat(poll(Depth.SHARDS, 1)).contains("b[0]");
+    }
+
+    @Test
+    void refusedReplicasDoNotHideAnIdleOne() {
+        fake.freeNodes = Map.of("i25", "d-1");
+        lacks(
+                Status.YELLOW,
+                IntStream.range(10, 30).mapToObj(i -> "i" + i + "/0: d-0 -").toArray(String[]::new));
+        assertThat(poll(Depth.SHARDS, 1)).contains("i10[0]");
+        assertThat(fake.count("explain")).isEqualTo(11);
+
+        assertThat(poll(Depth.SHARDS, 6)).contains("i25[0]");
+        assertThat(poll(Depth.SHARDS, 1)).contains("i25[0]");
     }
 
     @Test

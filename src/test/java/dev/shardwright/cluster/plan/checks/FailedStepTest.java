@@ -68,6 +68,13 @@ class FailedStepTest {
     }
 
     @Test
+    void refusedNodeForAReplicaNeedsNoUser() {
+        Scene scene = refusing(shrinking(), new ElasticsearchStep.AssignReplica("books", 0, "es-data-0"), "assigned");
+        assertThat(problem(scene.facts(scene.observe().elasticsearch().withoutDetails())))
+                .isEmpty();
+    }
+
+    @Test
     void problemEndsWhenTheChangeIsTakenBack() {
         Scene scene = Scene.running("master 3 master", "data 2 data");
         assertThat(problem(refusing(scene, new ElasticsearchStep.Drain(Set.of("es-data-1")), ARCHIVED)))

@@ -16,6 +16,10 @@ class IdleReplicaRuleTest {
     private static final Optional<String> FREE = Optional.of("es-data-2");
 
     private static Scene explained(Optional<String> target, String... shards) {
+        return unchanged(target, shards).changed();
+    }
+
+    private static Scene unchanged(Optional<String> target, String... shards) {
         var why = new AllocationExplanation(
                 "w[0]",
                 target.isPresent() ? "yes" : "no",
@@ -25,8 +29,8 @@ class IdleReplicaRuleTest {
                 Optional.empty(),
                 Optional.empty(),
                 target);
-        return Scene.running("master 3 master", "data 3 data").changed().answers(a -> a.shards(shards)
-                .explains(why));
+        return Scene.running("master 3 master", "data 3 data")
+                .answers(a -> a.shards(shards).explains(why));
     }
 
     @ParameterizedTest
@@ -36,6 +40,11 @@ class IdleReplicaRuleTest {
 
         assertThat(scene.steps()).containsExactly(new ElasticsearchStep.AssignReplica("w", 0, "es-data-2"));
         assertThat(scene.replaced()).isEmpty();
+    }
+
+    @Test
+    void aClusterWithoutAChangeIsLeftAlone() {
+        assertThat(unchanged(FREE, "w/0: es-data-0 -").steps()).isEmpty();
     }
 
     @Test
