@@ -59,16 +59,28 @@ class FailedShardTest {
                  "node_allocation_decisions": [{"node_name": "es-0"}, {"node_name": "es-1", "store": {%s}}]}""".formatted(store))).isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"yes, es-1", "throttled,"})
+    void onlyAYesNamesTheNodeForTheCopy(String decision, String node) throws Exception {
+        AllocationExplanation why = explanation("""
+                {"index": "w", "shard": 0, "can_allocate": "%s", "target_node": {"id": "Zx", "name": "es-1"}}""".formatted(decision));
+
+        assertThat(why.target()).isEqualTo(Optional.ofNullable(node));
+        assertThat(why.isAbout(Shards.of("w/0: -").getFirst())).isTrue();
+        assertThat(why.isAbout(Shards.of("w/1: -").getFirst())).isFalse();
+    }
+
     private static String explain(String answer) throws Exception {
+        return explanation(answer).text();
+    }
+
+    private static AllocationExplanation explanation(String answer) throws Exception {
         try (TestServer server = TestServer.plain().answers(200, answer);
                 HttpElasticsearch api = new HttpElasticsearch(
                         new Target(
                                 List.of(server.endpoint("es")), false, "op", "password", List.of(), Optional.empty()),
                         NO_DEADLINE)) {
-            return api.explain(Shards.of("w/0: -").getFirst())
-                    .asOptional()
-                    .map(AllocationExplanation::text)
-                    .orElseThrow();
+            return api.explain(Shards.of("w/0: -").getFirst()).asOptional().orElseThrow();
         }
     }
 }

@@ -61,14 +61,16 @@ final class WaitingShard {
         }
         if (details.isPresent()) {
             // If Elasticsearch has left one replica unassigned without a reason, it has probably left others too.
-            boolean wasIdle = explanation.flatMap(AllocationExplanation::target).isPresent();
+            boolean wasAssignable =
+                    explanation.flatMap(AllocationExplanation::target).isPresent();
             ShardTable table = details.get().table();
-            boolean staysIdle =
-                    wasIdle && waiting.filter(replicas(table)::contains).isPresent();
-            if (!staysIdle && waitFor(choose(table, details.get().settings().draining(), health))) {
+            boolean staysAssignable =
+                    wasAssignable && waiting.filter(replicas(table)::contains).isPresent();
+            if (!staysAssignable
+                    && waitFor(choose(table, details.get().settings().draining(), health))) {
                 boolean isUrgent = waiting.filter(c -> c.node().isPresent() || hasFailed(c))
                         .isPresent();
-                due = atOnce || isUrgent || wasIdle ? now : now.plus(INTERVAL);
+                due = atOnce || isUrgent || wasAssignable ? now : now.plus(INTERVAL);
             }
         } else if (health.unassignedShards() == 0 || (!isRed && health.numberOfNodes() == 1)) {
             waitFor(Optional.empty());
@@ -86,12 +88,12 @@ final class WaitingShard {
         }
         waiting.ifPresent(copy -> explain(api, copy, health));
         if (refusedAmong > 0) {
-            details.ifPresent(read -> findIdle(api, replicas(read.table())));
+            details.ifPresent(read -> findAssignable(api, replicas(read.table())));
         }
     }
 
     /** A refused replica must not hide one that could be assigned: during an upgrade, both kinds occur together. */
-    private void findIdle(ElasticsearchApi api, List<ShardCopy> replicas) {
+    private void findAssignable(ElasticsearchApi api, List<ShardCopy> replicas) {
         List<ShardCopy> others = new ArrayList<>(replicas);
         if (waiting.filter(others::remove).isEmpty()) {
             return;
@@ -162,9 +164,7 @@ final class WaitingShard {
             chosen = leaving.stream().findFirst();
         }
         if (chosen.isEmpty() && !isRed && health.numberOfNodes() > 1) {
-            chosen = unassigned.stream()
-                    .filter(copy -> table.others(copy).anyMatch(ShardCopy::isActive))
-                    .min(failedFirst.thenComparing(placeableFirst));
+            chosen = replicas(table).stream().min(failedFirst.thenComparing(placeableFirst));
         }
         return chosen.map(WaitingShard::withoutChangingParts);
     }

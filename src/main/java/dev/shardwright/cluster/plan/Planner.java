@@ -30,10 +30,10 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DamageRule;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
-import dev.shardwright.cluster.plan.rules.IdleReplicaRule;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TrialPlanner;
+import dev.shardwright.cluster.plan.rules.UnassignedReplicaRule;
 import dev.shardwright.cluster.plan.spec.SpecRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
@@ -158,7 +158,7 @@ public final class Planner {
         steps.addAll(ShutdownPlanner.ended(s, nodes));
         if (mayChange && !nodes.stream().allMatch(NodePlan::isDone)) {
             // Last, so that a refusal holds up no other step.
-            IdleReplicaRule.step(s).ifPresent(steps::add);
+            UnassignedReplicaRule.step(s).ifPresent(steps::add);
         }
         return new Plan(
                 bootstrap,

@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.cluster;
 
+import dev.shardwright.elasticsearch.answer.PlainText;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,6 +56,15 @@ public record AllocationExplanation(
     /** The explanation for a copy that has not failed. */
     public AllocationExplanation(String shard, String decision, String summary, Map<String, String> refusals) {
         this(shard, decision, summary, refusals, "");
+    }
+
+    static String nameOf(String index, int shard) {
+        return PlainText.of(index) + "[" + shard + "]";
+    }
+
+    /** Whether the copy belongs to the explained shard. */
+    public boolean isAbout(ShardCopy copy) {
+        return shard.equals(nameOf(copy.index(), copy.shard()));
     }
 
     /** Whether the copy only waits until other recoveries have ended. */

@@ -17,6 +17,11 @@ public sealed interface ElasticsearchStep {
     /** Sends the requests of this step. */
     Reply<Outcome<Done>> execute(ElasticsearchApi api);
 
+    /** Whether a user must act if Elasticsearch refuses this step. */
+    default boolean refusalNeedsUser() {
+        return true;
+    }
+
     /** Moves all shards away from exactly these nodes. An empty set ends all drains of the operator. */
     record Drain(Set<String> nodes) implements ElasticsearchStep {
         @Override
@@ -87,6 +92,12 @@ public sealed interface ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.assignReplica(index, shard, node);
+        }
+
+        /** The node is from an explanation, and the next one names another node or the obstacle. */
+        @Override
+        public boolean refusalNeedsUser() {
+            return false;
         }
     }
 

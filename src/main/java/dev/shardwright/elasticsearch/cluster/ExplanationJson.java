@@ -60,7 +60,7 @@ record ExplanationJson(
                 .or(() -> canMoveToOtherNode)
                 .orElseThrow(() -> new MalformedAnswerException("it has no decision about the shard"));
         return new AllocationExplanation(
-                PlainText.of(index) + "[" + shard + "]",
+                AllocationExplanation.nameOf(index, shard),
                 PlainText.of(decision),
                 cut(allocateExplanation.or(() -> moveExplanation).orElse("")),
                 refusals,

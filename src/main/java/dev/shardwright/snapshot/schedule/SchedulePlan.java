@@ -65,9 +65,9 @@ record SchedulePlan(Optional<Change> change, SnapshotScheduleStatus status, Opti
         boolean isRecorded = run.times().hasTimesOf(runs) && drill.times().hasTimesOf(drills);
 
         List<String> notes = new ArrayList<>();
-        Optional<Instant> asksAgain =
-                view.mayDrill() ? Optional.empty() : Optional.of(now.plus(PermissionCheck.ASK_AGAIN));
+        Optional<Instant> asksAgain = Optional.empty();
         if (!view.mayDrill()) {
+            asksAgain = Optional.of(now.plus(PermissionCheck.ASK_AGAIN));
             notes.add("drills are skipped: " + TemporaryCluster.NOT_ALLOWED);
         }
         if (retention.isPresent() && view.doubt().isPresent()) {

@@ -53,7 +53,7 @@ class WaitingShardTest {
     }
 
     @Test
-    void onlyTheFirstIdleReplicaWaitsAMinuteForItsExplanation() {
+    void onlyTheFirstAssignableReplicaWaitsAMinuteForItsExplanation() {
         fake.freeNodes = Map.of("a", "d-1", "b", "d-1");
         lacks(Status.YELLOW);
         poll(Depth.SHARDS, 1);
@@ -66,7 +66,7 @@ class WaitingShardTest {
     }
 
     @Test
-    void refusedReplicasDoNotHideAnIdleOne() {
+    void refusedReplicasDoNotHideAnAssignableOne() {
         fake.freeNodes = Map.of("i25", "d-1");
         lacks(
                 Status.YELLOW,

@@ -8,7 +8,6 @@ import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.elasticsearch.cluster.DynamicSettings;
-import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +28,7 @@ public final class FailedStep {
         Optional<StepFailure> failure = current(seen, plan);
         if (failure.isEmpty()
                 || failure.get().refusal().isEmpty()
-                // Its node is from an explanation, and the next one names another node or the obstacle.
-                || failure.get().step() instanceof ElasticsearchStep.AssignReplica
+                || !failure.get().step().refusalNeedsUser()
                 || seen.elasticsearch().pollFailure().isPresent()) {
             return Optional.empty();
         }

@@ -10,20 +10,20 @@ import java.util.Optional;
 /**
  * During a change, assigns a replica to the node that Elasticsearch names for it, if Elasticsearch does not do that.
  *
- * <p>Since 8.6, the master assigns a replica only to a node of its planned layout, and may never reach that layout. For
+ * <p>In versions 8 and 9, the master assigns a replica only to a node of its planned layout, and may never reach it. For
  * example, a master that is elected during an upgrade plans the primary on the upgraded node that last had the replica,
  * if the replica's files there are too old. Then its plan has no node for the replica, and the primary does not move
  * while a replica is missing.
  */
-public final class IdleReplicaRule {
-    private IdleReplicaRule() {}
+public final class UnassignedReplicaRule {
+    private UnassignedReplicaRule() {}
 
     /** A replica is usually explained only after it has waited for a minute. The step can only add a copy. */
     public static Optional<ElasticsearchStep> step(PlanContext s) {
         ShardTable table = s.shards();
         return s.facts().flatMap(Known::explanation).flatMap(why -> why.target()
                 .flatMap(node -> table.notStarted().stream()
-                        .filter(copy -> why.shard().equals(copy.index() + "[" + copy.shard() + "]"))
+                        .filter(why::isAbout)
                         .filter(copy -> canStartOn(node, copy, table))
                         .findFirst()
                         .map(copy -> new ElasticsearchStep.AssignReplica(copy.index(), copy.shard(), node))));

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change does not wait for ever for a replica that Elasticsearch could assign. */
-class IdleReplicaRuleTest {
+class UnassignedReplicaRuleTest {
     private static final Optional<String> FREE = Optional.of("es-data-2");
 
     private static Scene explained(Optional<String> target, String... shards) {
