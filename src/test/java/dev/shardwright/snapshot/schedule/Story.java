@@ -433,6 +433,9 @@ final class Story extends ScheduleWorld {
             assertThat(story.scene.view().inUse())
                     .as("a Restore reads it, seed %s", story.seed)
                     .doesNotContain(name);
+            assertThat(story.hasFailedBesideEarlierSnapshot(gone))
+                    .as("taken for another Snapshot, seed %s", story.seed)
+                    .isFalse();
             return super.deleteSnapshot(repository, name);
         }
 
@@ -485,9 +488,11 @@ final class Story extends ScheduleWorld {
         assertThat(foreign).as("belongs to another owner, seed %s", seed).doesNotContain(name(gone));
         switch (gone) {
             case Snapshot snapshot -> {
-                assertThat(cluster.snapshots)
-                        .as("deleted from the repository first, seed %s", seed)
-                        .doesNotContainKey(name(gone));
+                if (!hasFailedBesideEarlierSnapshot(snapshot)) {
+                    assertThat(cluster.snapshots)
+                            .as("deleted from the repository first, seed %s", seed)
+                            .doesNotContainKey(name(gone));
+                }
                 assertThat(isExpired(snapshot)).as("seed %s", seed).isTrue();
                 events.add(Event.DELETED_BY_RETENTION);
                 assertThat(scene.snapshots.remove(snapshot)).isTrue();
@@ -515,6 +520,17 @@ final class Story extends ScheduleWorld {
             }
         }
         return gone;
+    }
+
+    /**
+     * If a user deletes a Snapshot and the schedule loses its status, the run is made again under the same name. If it then
+     * fails, the snapshot in the repository is still that of the first, and must stay.
+     */
+    private boolean hasFailedBesideEarlierSnapshot(Snapshot snapshot) {
+        FakeSnapshot stored = cluster.snapshots.get(name(snapshot));
+        return stored != null
+                && snapshot.getStatus().conditions().getFirst().getReason().equals("Failed")
+                && !snapshot.getMetadata().getUid().equals(stored.metadata.get(SnapshotMetadata.UID));
     }
 
     private void checkMayDelete(Snapshot gone) {
