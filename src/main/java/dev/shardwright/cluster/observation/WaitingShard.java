@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The shard copy that a cluster waits for, and why it does not move. Elasticsearch is asked at once about a missing
@@ -112,10 +113,13 @@ final class WaitingShard {
         }
     }
 
+    private static Stream<ShardCopy> unassigned(ShardTable table) {
+        return table.notStarted().stream().filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED);
+    }
+
     /** The unassigned replicas of started primaries. */
     private static List<ShardCopy> replicas(ShardTable table) {
-        return table.notStarted().stream()
-                .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
+        return unassigned(table)
                 .filter(copy -> table.others(copy).anyMatch(ShardCopy::isActive))
                 .map(WaitingShard::withoutChangingParts)
                 .distinct()
@@ -148,25 +152,24 @@ final class WaitingShard {
                 : table.all().stream()
                         .filter(copy -> copy.node().filter(draining::contains).isPresent())
                         .toList();
-        List<ShardCopy> unassigned = table.notStarted().stream()
-                .filter(copy -> copy.state() == ShardCopy.State.UNASSIGNED)
-                .toList();
         Comparator<ShardCopy> refusedFirst =
                 Comparator.comparing(copy -> !copy.history().refused());
         Comparator<ShardCopy> failedFirst = Comparator.comparing(copy -> !hasFailed(copy));
         Comparator<ShardCopy> placeableFirst =
                 Comparator.comparing(copy -> table.replicas(copy.index()) >= health.numberOfDataNodes());
-        Optional<ShardCopy> chosen =
-                unassigned.stream().filter(ShardCopy::primary).min(refusedFirst.thenComparing(failedFirst));
+        Optional<ShardCopy> chosen = unassigned(table)
+                .filter(ShardCopy::primary)
+                .min(refusedFirst.thenComparing(failedFirst))
+                .map(WaitingShard::withoutChangingParts);
         // In a red cluster, the explanation of another copy would pass for the cause.
         boolean isRed = health.status() == ClusterHealth.Status.RED;
         if (chosen.isEmpty() && !isRed && leaving.stream().noneMatch(ShardCopy::isMoving)) {
-            chosen = leaving.stream().findFirst();
+            chosen = leaving.stream().findFirst().map(WaitingShard::withoutChangingParts);
         }
         if (chosen.isEmpty() && !isRed && health.numberOfNodes() > 1) {
             chosen = replicas(table).stream().min(failedFirst.thenComparing(placeableFirst));
         }
-        return chosen.map(WaitingShard::withoutChangingParts);
+        return chosen;
     }
 
     private static ShardCopy withoutChangingParts(ShardCopy copy) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * During a change, assigns a replica to the node that Elasticsearch names for it, if Elasticsearch does not do that.
  *
- * <p>In versions 8 and 9, the master assigns a replica only to a node of its planned layout, and may never reach it. For
+ * <p>In 8.19 and 9, the master assigns a replica only to a node of its planned layout, and may never reach it. For
  * example, a master that is elected during an upgrade plans the primary on the upgraded node that last had the replica,
  * if the replica's files there are too old. Then its plan has no node for the replica, and the primary does not move
  * while a replica is missing.
