@@ -51,6 +51,6 @@ apt_install() {
 # The Go modules declare their minimum Go version. Go 1.21 and later checks it, and fails or downloads a newer Go.
 check_go() {
   local have
-  have=$(go env GOVERSION 2>/dev/null) || die "Go does not run"
+  have=$(go env GOVERSION) || die "'go env GOVERSION' fails. See its error above."
   [ "$(printf '%s\n' go1.21 "$have" | sort -V | head -n 1)" = go1.21 ] || die "Go 1.21 or newer is needed, this is $have"
 }

@@ -98,6 +98,32 @@ class MakeDemoTest {
     }
 
     @Test
+    void theRemovalSaysIfItCannotLookForTheCluster() throws Exception {
+        laptop.recorded("kind", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
+
+        assertThat(laptop.run("dev/kind/cluster down").output())
+                .contains("Cannot connect to the Docker daemon", "it remains", "make clean-local");
+    }
+
+    @Test
+    void theRemovalDeletesOnlyItsOwnCluster() throws Exception {
+        laptop.recorded("kind", "[ $1 != get ] || printf '%s\\n' other shardwright");
+
+        assertThat(laptop.run("dev/kind/cluster down").output()).doesNotContain("it remains");
+        assertThat(laptop.calls().lines())
+                .filteredOn(call -> call.startsWith("kind delete"))
+                .containsExactly("kind delete cluster --name shardwright");
+    }
+
+    @Test
+    void showsWhyGoDoesNotRun() throws Exception {
+        laptop.recorded("go", "echo 'cannot find GOROOT directory' >&2; exit 2");
+
+        assertThat(laptop.scripts.runWith("lib/output lib/packages", "check_go").output())
+                .contains("cannot find GOROOT directory");
+    }
+
+    @Test
     void printsTheCommandThatRaisesOnlyTheLowLimitsOfInotify() throws Exception {
         Files.delete(work.resolve("path/cat"));
         laptop.scripts.program(
