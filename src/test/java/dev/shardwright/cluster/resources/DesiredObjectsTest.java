@@ -118,12 +118,12 @@ class DesiredObjectsTest {
 
     @Test
     void maxUnavailableIsOneOrZero() {
-        assertThat(budgets(cluster, List.of(), true))
-                .allSatisfy(b ->
-                        assertThat(b.getSpec().getMaxUnavailable().getIntVal()).isEqualTo(1));
-        assertThat(budgets(cluster, List.of(), false))
-                .allSatisfy(b ->
-                        assertThat(b.getSpec().getMaxUnavailable().getIntVal()).isZero());
+        assertThat(budgets(cluster, List.of(), true)).isNotEmpty().allSatisfy(b -> assertThat(
+                        b.getSpec().getMaxUnavailable().getIntVal())
+                .isEqualTo(1));
+        assertThat(budgets(cluster, List.of(), false)).isNotEmpty().allSatisfy(b -> assertThat(
+                        b.getSpec().getMaxUnavailable().getIntVal())
+                .isZero());
     }
 
     @Test
