@@ -1000,10 +1000,11 @@ spec:
                     - Platform
                   type: string
                 restoreFrom:
-                  description: "If the cluster forms on empty volumes, it gets the\
-                    \ newest snapshot of this repository before it serves clients.\
-                    \ It has no effect on a cluster that exists, so keep it in Git\
-                    \ from the first day."
+                  description: "If the cluster forms on empty volumes, it gets its\
+                    \ newest complete backup from this repository before it serves\
+                    \ clients. If another snapshot may be better, it stops and asks\
+                    \ you to choose. It has no effect on a cluster that exists, so\
+                    \ keep it in Git from the first day."
                   properties:
                     before:
                       description: "Only snapshots that had ended at this time, for\

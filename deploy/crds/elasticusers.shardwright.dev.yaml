@@ -182,7 +182,7 @@ spec:
                     - type
                 earlierValidUntil:
                   description: "After a replacement: when the earlier password or\
-                    \ API key ends (RFC 3339)."
+                    \ API key expires (RFC 3339)."
                   type: string
                 issued:
                   description: When the password or API key was written to the Secret

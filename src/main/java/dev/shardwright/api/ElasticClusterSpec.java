@@ -158,8 +158,9 @@ public record ElasticClusterSpec(
         Takeover takeover,
 
         @JsonPropertyDescription(
-                "If the cluster forms on empty volumes, it gets the newest snapshot of this repository before it"
-                        + " serves clients. It has no effect on a cluster that exists, so keep it in Git from the first day.")
+                "If the cluster forms on empty volumes, it gets its newest complete backup from this repository before"
+                        + " it serves clients. If another snapshot may be better, it stops and asks you to choose. It has no effect"
+                        + " on a cluster that exists, so keep it in Git from the first day.")
         RestoreFrom restoreFrom) {
 
     /** CEL: whether the pool p has nodes, or gets them from the old owner. */

@@ -100,7 +100,7 @@ final class Delivery {
             if (account.password().isEmpty() || isRotationDue()) {
                 work = Optional.of(UserFinding.waiting(
                         UserReason.Rotating,
-                        "The password is replaced when the earlier one has ended, at "
+                        "The password is replaced when the earlier one has expired, at "
                                 + Timestamps.text(account.earlierValidUntil().orElse(now))));
             }
             return Optional.empty();

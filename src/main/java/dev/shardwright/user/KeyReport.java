@@ -31,7 +31,7 @@ final class KeyReport {
                     cluster,
                     EventWriter.Type.Normal,
                     UserReason.KeysEnded,
-                    "The API keys that should have ended are no longer valid");
+                    "The API keys that were overdue for revocation are no longer valid");
             warned = Optional.empty();
         }
     }

@@ -96,7 +96,7 @@ final class KeySweep {
             return Optional.empty();
         }
         List<String> users = owners.stream().map(name -> name.replace('_', '/')).toList();
-        return Optional.of("API keys of ElasticUsers should have ended, and may still be valid"
+        return Optional.of("API keys of ElasticUsers should have been revoked, and may still be valid"
                 + (users.isEmpty() ? "" : " (" + ShortList.of(users) + ")") + ". "
                 + (cause.isEmpty() ? "There are many, and the operator is invalidating them" : cause));
     }

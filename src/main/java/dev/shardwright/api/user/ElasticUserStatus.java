@@ -24,7 +24,7 @@ public record ElasticUserStatus(
         @JsonPropertyDescription("With spec.rotateEvery: when it is replaced (RFC 3339).")
         String nextRotation,
 
-        @JsonPropertyDescription("After a replacement: when the earlier password or API key ends (RFC 3339).")
+        @JsonPropertyDescription("After a replacement: when the earlier password or API key expires (RFC 3339).")
         String earlierValidUntil,
 
         @JsonPropertyDescription("The roles in the spec that Elasticsearch does not have.")

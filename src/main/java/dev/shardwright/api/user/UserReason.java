@@ -36,7 +36,7 @@ public enum UserReason implements ExplainedReason {
     Rotating(
             Never,
             "True",
-            "only `Reconciling` has this reason: the password will be replaced when the earlier one has ended",
+            "only `Reconciling` has this reason: the password will be replaced when the earlier one has expired",
             "wait until the time in the message"),
     Rotated(
             Never,
@@ -46,9 +46,13 @@ public enum UserReason implements ExplainedReason {
     KeysNotEnded(
             Never,
             "event",
-            "on the ElasticCluster: API keys of a deleted or changed user should have ended, and may still be valid",
+            "on the ElasticCluster: API keys of a deleted or changed user should have been revoked, and may still be valid",
             "correct the cause in the message: see [the runbook](runbooks/ApiKeysNotEnded.md). The operator tries again"),
-    KeysEnded(Never, "event", "on the ElasticCluster: the keys of `KeysNotEnded` have ended", "no action needed"),
+    KeysEnded(
+            Never,
+            "event",
+            "on the ElasticCluster: the keys of `KeysNotEnded` are no longer valid",
+            "no action needed"),
     RoleMissing(
             AtOnce,
             "False",

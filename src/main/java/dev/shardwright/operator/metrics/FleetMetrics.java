@@ -81,7 +81,7 @@ public final class FleetMetrics {
 
     private void writeKeys(Set<ResourceID> clusters, MetricsText text) {
         String name = "shardwright_api_keys_overdue";
-        text.metric(name, "gauge", "1 if API keys of ElasticUsers should have ended and may still be valid.");
+        text.metric(name, "gauge", "1 if API keys of ElasticUsers should have been revoked and may still be valid.");
         keysOverdue.get().forEach((cluster, overdue) -> {
             if (clusters.contains(cluster)) {
                 text.sample(
