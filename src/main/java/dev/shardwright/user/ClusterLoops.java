@@ -1,6 +1,7 @@
 package dev.shardwright.user;
 
 import dev.shardwright.kubernetes.errors.Rejection;
+import dev.shardwright.kubernetes.reconcile.LogContext;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -44,7 +45,9 @@ final class ClusterLoops implements AutoCloseable {
 
     private Loop start(ResourceID cluster) {
         Semaphore events = new Semaphore(0);
-        return new Loop(Thread.ofVirtual().name("elastic-users").start(() -> run(cluster, events)), events);
+        Runnable rounds = LogContext.of(
+                "ElasticCluster", cluster.getNamespace().orElseThrow(), cluster.getName(), () -> run(cluster, events));
+        return new Loop(Thread.ofVirtual().name("elastic-users").start(rounds), events);
     }
 
     private void run(ResourceID cluster, Semaphore events) {

@@ -7,6 +7,8 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyInfo;
 import dev.shardwright.elasticsearch.security.SecurityApi.KeyQuery;
+import dev.shardwright.kubernetes.DecisionLog;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.UserNames;
 import java.time.Instant;
 import java.util.HashSet;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -81,11 +84,31 @@ final class KeyScan {
     }
 
     private void invalidate(SecurityApi api, List<KeyInfo> keys) {
-        if (!keys.isEmpty()
-                && api.invalidate(keys.stream().map(KeyInfo::id).toList()) instanceof Reply.Failure<Done> failed) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        if (api.invalidate(keys.stream().map(KeyInfo::id).toList()) instanceof Reply.Failure<Done> failed) {
             failure = Optional.of("Elasticsearch does not invalidate API keys: " + failed.message());
             keys.forEach(this::leave);
+        } else {
+            logRevocation(keys);
         }
+    }
+
+    private static void logRevocation(List<KeyInfo> keys) {
+        Map<String, List<String>> byAccount = keys.stream()
+                .collect(Collectors.groupingBy(
+                        key -> UserNames.accountOf(key.owner()).orElseThrow(),
+                        TreeMap::new,
+                        Collectors.mapping(KeyInfo::id, Collectors.toList())));
+        byAccount.forEach((account, ids) -> DecisionLog.write(
+                "revoked %d API %s of ElasticUser %s (%s)"
+                        .formatted(
+                                ids.size(),
+                                ids.size() == 1 ? "key" : "keys",
+                                account.replace('_', '/'),
+                                ShortList.of(ids)),
+                "the access was revoked or changed, or the credential was replaced"));
     }
 
     /** A full page may have only some keys of its last owner. The next one begins with this owner, unless it was the only one. */

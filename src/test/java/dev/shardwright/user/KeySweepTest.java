@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.connection.LinkState;
 import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.kubernetes.LoggedDecisions;
 import dev.shardwright.kubernetes.UserNames;
 import dev.shardwright.kubernetes.errors.Unreadable;
 import java.time.Duration;
@@ -57,6 +58,37 @@ class KeySweepTest {
         assertThat(world.acceptingNodes(key)).isZero();
         assertThat(world.security.keys).hasSize(62_000);
         assertThat(world.security.listed).isEqualTo(1);
+    }
+
+    @Test
+    void theLogHasOneLineForTheRevokedKeysOfEachOwner() {
+        world.ready(APP, KEY);
+        String id = world.security.keys.keySet().iterator().next();
+        world.ready("data/stays", KEY);
+        addBusyUser("data/busy", 50);
+
+        world.delete(APP);
+        world.delete("data/busy");
+
+        assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(TWO_MINUTES)))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("revoked 1 API key of ElasticUser data/app (" + id + ")"),
+                        line -> assertThat(line)
+                                .contains("revoked 50 API keys of ElasticUser data/busy")
+                                .hasSizeLessThan(400));
+    }
+
+    @Test
+    void aRefusedRevocationIsLoggedWhenItSucceeds() {
+        world.ready(APP, KEY);
+        world.security.refused.add("invalidate");
+        world.delete(APP);
+        assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(MINUTE)))
+                .isEmpty();
+
+        world.security.refused.clear();
+        assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(MINUTE)))
+                .hasSize(1);
     }
 
     /** These owners are not known, so the query cannot leave them out. */
