@@ -85,7 +85,20 @@ operator_install() {
     | kubectl apply --server-side -f -
   # Every build has the same tag, so the pods must be recreated to use the new image.
   [ -z "$earlier" ] || kubectl -n shardwright-system rollout restart deployment shardwright-operator >/dev/null
-  kubectl -n shardwright-system rollout status deployment shardwright-operator --timeout=180s
+  kubectl -n shardwright-system rollout status deployment shardwright-operator --timeout=180s || explain_operator_start
+}
+
+# The error of kubectl rollout status names no cause. The warnings of Kubernetes do.
+explain_operator_start() {
+  local warnings
+  warnings=$(kubectl -n shardwright-system get events --field-selector type=Warning --sort-by .lastTimestamp \
+    --no-headers -o custom-columns=MESSAGE:.message | tail -n 8)
+  echo "The operator does not start. The last warnings in the namespace shardwright-system: ${warnings:-none}"
+  case $warnings in
+    *"pull image"* | *"pulling image"*) echo "The nodes cannot pull $IMAGE. To use your own image, see docs/installation.md#1-build-the-image" ;;
+  esac
+  [ "$CLUSTER" != existing ] || echo "The CRDs and the operator remain installed. To remove them, see docs/installation.md#uninstall"
+  return 1
 }
 
 # An interrupted run can leave the operator stopped or changed.

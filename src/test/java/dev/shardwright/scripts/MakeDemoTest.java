@@ -90,6 +90,31 @@ class MakeDemoTest {
         assertThat(result.output()).contains(error, "Cannot download the image").doesNotContain("built on this");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Back-off pulling image: 403 Forbidden      | true",
+                "Failed to pull image: manifest unknown     | true",
+                "0/3 nodes are available: Insufficient cpu  | false",
+                "violates PodSecurity                       | false",
+            })
+    void showsWhyTheOperatorDoesNotStart(String event, boolean isAboutImage) throws Exception {
+        laptop.recorded("kubectl", """
+                case "$*" in
+                  *'rollout status'*) echo 'timed out waiting for the condition' >&2; exit 1 ;;
+                  *'get events'*) echo '%s' ;;
+                  apply*) cat >/dev/null ;;
+                esac""".formatted(event));
+
+        Result result = laptop.run("make demo CLUSTER=existing");
+
+        assertThat(result.code()).isNotZero();
+        assertThat(result.output()).contains(event, "docs/installation.md#uninstall");
+        assertThat(result.output().contains("docs/installation.md#1-build-the-image"))
+                .isEqualTo(isAboutImage);
+    }
+
     @Test
     void showsWhyKindCannotBeDownloaded() throws Exception {
         laptop.recorded("curl", "echo 'curl: (60) SSL certificate problem' >&2; exit 60");
