@@ -292,6 +292,15 @@ public final class Cluster {
         namespace.client().pods().inNamespace(namespace.name()).withName(pod).delete();
     }
 
+    /** Deletes a pod, and waits until Kubernetes has created the next one. */
+    public void replacePod(String pod) {
+        String old = pod(pod).orElseThrow().getMetadata().getUid();
+        deletePod(pod);
+        Waiting.until("a new pod " + pod, Duration.ofMinutes(3), this::progress, () -> pod(pod).filter(
+                        found -> !found.getMetadata().getUid().equals(old))
+                .isPresent());
+    }
+
     /** Deletes the resource and waits until its pods are gone. */
     public void delete() {
         resource().delete();
