@@ -88,16 +88,16 @@ operator_install() {
   kubectl -n shardwright-system rollout status deployment shardwright-operator --timeout=180s || explain_operator_start
 }
 
-# The error of kubectl rollout status names no cause. The warnings of Kubernetes do.
+# The error of kubectl rollout status names no cause. The warnings of Kubernetes do, but they can be of an earlier run.
 explain_operator_start() {
   local warnings
-  warnings=$(kubectl -n shardwright-system get events --field-selector type=Warning --sort-by .lastTimestamp \
-    --no-headers -o custom-columns=MESSAGE:.message | tail -n 8)
-  echo "The operator does not start. The last warnings in the namespace shardwright-system: ${warnings:-none}"
+  warnings=$(kubectl -n shardwright-system get events --field-selector type=Warning --sort-by .metadata.creationTimestamp \
+    --no-headers -o custom-columns=TIME:.metadata.creationTimestamp,MESSAGE:.message | tail -n 8)
+  printf '%s\n' "The operator does not start. The last warnings in the namespace shardwright-system:" "${warnings:-none}"
   case $warnings in
-    *"pull image"* | *"pulling image"*) echo "The nodes cannot pull $IMAGE. To use your own image, see docs/installation.md#1-build-the-image" ;;
+    *"pull image \"$IMAGE\""*) echo "A node could not pull $IMAGE. To use your own image, see docs/installation.md#1-build-the-image" ;;
+    *) echo "If its pod has run, read its log: kubectl -n shardwright-system logs deployment/shardwright-operator" ;;
   esac
-  [ "$CLUSTER" != existing ] || echo "The CRDs and the operator remain installed. To remove them, see docs/installation.md#uninstall"
   return 1
 }
 

@@ -94,12 +94,12 @@ class MakeDemoTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Back-off pulling image: 403 Forbidden      | true",
-                "Failed to pull image: manifest unknown     | true",
-                "0/3 nodes are available: Insufficient cpu  | false",
-                "violates PodSecurity                       | false",
+                "Failed to pull image \"r.example/mine:2\": 403 Forbidden | #1-build-the-image",
+                "Failed to pull image \"r.example/mine:1\": not found     | logs deployment/",
+                "0/3 nodes are available: Insufficient cpu              | logs deployment/",
+                "Back-off restarting failed container operator          | logs deployment/",
             })
-    void showsWhyTheOperatorDoesNotStart(String event, boolean isAboutImage) throws Exception {
+    void showsWhyTheOperatorDoesNotStart(String event, String advice) throws Exception {
         laptop.recorded("kubectl", """
                 case "$*" in
                   *'rollout status'*) echo 'timed out waiting for the condition' >&2; exit 1 ;;
@@ -107,12 +107,10 @@ class MakeDemoTest {
                   apply*) cat >/dev/null ;;
                 esac""".formatted(event));
 
-        Result result = laptop.run("make demo CLUSTER=existing");
+        Result result = laptop.run("make demo CLUSTER=existing IMAGE=r.example/mine:2");
 
         assertThat(result.code()).isNotZero();
-        assertThat(result.output()).contains(event, "docs/installation.md#uninstall");
-        assertThat(result.output().contains("docs/installation.md#1-build-the-image"))
-                .isEqualTo(isAboutImage);
+        assertThat(result.output()).contains(event, advice);
     }
 
     @Test
