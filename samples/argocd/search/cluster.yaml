@@ -7,7 +7,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
 spec:
   version: 9.5.3
-  # On empty volumes, the newest snapshot comes back before clients are served.
+  # On empty volumes, the newest complete backup comes back before clients are served.
   restoreFrom:
     repositoryRef: {name: backups}
   config:

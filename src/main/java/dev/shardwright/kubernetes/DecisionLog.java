@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** Logs deletions and choices of snapshots, because events expire. A line names the resource of the thread's log context. */
+/** Logs deletions, revocations and choices of snapshots, because events expire. A line names the resource of the thread's log context. */
 public final class DecisionLog {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLog.class);
     private static final int LONGEST = 2000;

@@ -73,7 +73,7 @@ final class KeyScan {
                 Map<Boolean, List<KeyInfo>> ends = page.stream()
                         .collect(Collectors.partitioningBy(key -> KeyRule.mustEnd(key, cluster, accounts)));
                 ends.get(false).forEach(key -> valid.add(key.id()));
-                invalidate(api, ends.get(true));
+                invalidate(api, ends.get(true), accounts);
                 advance(page, ends.get(true));
             }
             case Reply.Failure<List<KeyInfo>> failed -> {
@@ -83,7 +83,7 @@ final class KeyScan {
         }
     }
 
-    private void invalidate(SecurityApi api, List<KeyInfo> keys) {
+    private void invalidate(SecurityApi api, List<KeyInfo> keys, Accounts accounts) {
         if (keys.isEmpty()) {
             return;
         }
@@ -91,11 +91,11 @@ final class KeyScan {
             failure = Optional.of("Elasticsearch does not invalidate API keys: " + failed.message());
             keys.forEach(this::leave);
         } else {
-            logRevocation(keys);
+            logRevocation(keys, accounts);
         }
     }
 
-    private static void logRevocation(List<KeyInfo> keys) {
+    private static void logRevocation(List<KeyInfo> keys, Accounts accounts) {
         Map<String, List<String>> byAccount = keys.stream()
                 .collect(Collectors.groupingBy(
                         key -> UserNames.accountOf(key.owner()).orElseThrow(),
@@ -108,7 +108,9 @@ final class KeyScan {
                                 ids.size() == 1 ? "key" : "keys",
                                 account.replace('_', '/'),
                                 ShortList.of(ids)),
-                "the access was revoked or changed, or the credential was replaced"));
+                accounts.knows(account)
+                        ? "the access was revoked or changed, or the credential was replaced"
+                        : "a recovery has restored them, and this cluster has no such user"));
     }
 
     /** A full page may have only some keys of its last owner. The next one begins with this owner, unless it was the only one. */

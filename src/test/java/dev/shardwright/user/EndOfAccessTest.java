@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.elasticsearch.target.Authentication;
+import dev.shardwright.kubernetes.LoggedDecisions;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
@@ -195,7 +196,10 @@ class EndOfAccessTest {
 
         world.restartOperator();
         world.recovery(RecoveryStatus.State.Restored);
-        world.pass(TWO_MINUTES);
+        assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(TWO_MINUTES)))
+                .singleElement()
+                .asString()
+                .contains("data/gone", "a recovery has restored them");
         Authentication later =
                 world.security.addKey("shardwright-user-of_other_keys", "file1", Set.of("all"), List.of("superuser"));
         world.pass(TWO_MINUTES);

@@ -72,7 +72,9 @@ class KeySweepTest {
 
         assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(TWO_MINUTES)))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("revoked 1 API key of ElasticUser data/app (" + id + ")"),
+                        line -> assertThat(line)
+                                .contains(
+                                        "revoked 1 API key of ElasticUser data/app (" + id + ")", "access was revoked"),
                         line -> assertThat(line)
                                 .contains("revoked 50 API keys of ElasticUser data/busy")
                                 .hasSizeLessThan(400));
