@@ -108,9 +108,16 @@ final class KeyScan {
                                 ids.size() == 1 ? "key" : "keys",
                                 account.replace('_', '/'),
                                 ShortList.of(ids)),
-                accounts.knows(account)
-                        ? "the access was revoked or changed, or the credential was replaced"
-                        : "a recovery has restored them, and this cluster has no such user"));
+                whyRevoked(account, accounts)));
+    }
+
+    private static String whyRevoked(String account, Accounts accounts) {
+        if (accounts.byName().containsKey(account)) {
+            return "the user keeps its access with another login or other roles";
+        }
+        return accounts.knows(account)
+                ? "the user was deleted, or has lost its access"
+                : "a recovery has restored them, and this cluster has no such user";
     }
 
     /** A full page may have only some keys of its last owner. The next one begins with this owner, unless it was the only one. */

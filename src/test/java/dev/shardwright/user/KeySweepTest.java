@@ -74,10 +74,22 @@ class KeySweepTest {
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .contains(
-                                        "revoked 1 API key of ElasticUser data/app (" + id + ")", "access was revoked"),
+                                        "revoked 1 API key of ElasticUser data/app (" + id + ")",
+                                        "the user was deleted"),
                         line -> assertThat(line)
                                 .contains("revoked 50 API keys of ElasticUser data/busy")
                                 .hasSizeLessThan(400));
+    }
+
+    @Test
+    void theLogDistinguishesAReplacedKeyFromTheEndOfTheAccess() {
+        world.ready(APP, "roles: [reader, writer], credential: ApiKey");
+        world.apply(APP, KEY);
+
+        assertThat(LoggedDecisions.of("ElasticCluster", () -> world.pass(Duration.ofMinutes(15))))
+                .singleElement()
+                .asString()
+                .contains("the user keeps its access");
     }
 
     @Test
