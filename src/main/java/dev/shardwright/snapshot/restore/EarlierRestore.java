@@ -134,10 +134,7 @@ final class EarlierRestore {
                         .write(restore, clusters.at(() -> references.cluster(restore, place), run::check)));
         return new FinishedWorkflow<>(
                 run,
-                conditions -> status.toBuilder()
-                        .observedGeneration(restore.getMetadata().getGeneration())
-                        .conditions(conditions)
-                        .build(),
+                new RestoreReport(restore, run.now())::finished,
                 status.startedAt() != null && RestoreMark.isNeeded(restore) ? Optional.of(mark) : Optional.empty());
     }
 }

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.kubernetes.DecisionLog;
+import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import java.util.Optional;
 
@@ -22,9 +23,12 @@ final class RestoreLog {
                 .map(RecoveryChoice::message);
         String why = RestorePolicy.whyThisSnapshot(restore) + note(ofRecovery);
         String time = restore.getStatus().snapshotTime();
+        Optional<String> end = Conditions.find(restore, RestoreReport.SUCCEEDED)
+                .filter(any -> restore.hasFinished())
+                .map(result -> "Nothing is restored (" + result.getReason() + ")");
         DecisionLog.write(
                 "chose " + describe(place) + (time == null ? "" : " (" + time + ")"),
-                why + note(Optional.ofNullable(restore.getStatus().choice())));
+                why + note(Optional.ofNullable(restore.getStatus().choice())) + note(end));
     }
 
     static void overwritten(RestoreRecord started) {

@@ -4,6 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
@@ -35,6 +36,8 @@ final class RestoreReport {
     private static final String UNKNOWN = "Unknown";
     private static final int WHOLE = 100;
     private static final int LISTED = 5;
+    private static final String RUNS_ONCE =
+            "This Restore has ended, so a change of its spec has no effect: apply a Restore with another name";
 
     private final Restore resource;
     private final RestoreStatus before;
@@ -72,7 +75,7 @@ final class RestoreReport {
 
     /** The restore has failed before anything was changed. */
     RestoreStatus refused(Preflight preflight, Reason reason, String message) {
-        return with(end().preflight(preflight), "False", reason, message);
+        return with(end().preflight(preflight), "False", reason, beforeTheStart(message));
     }
 
     /** The status after the preflight check: the Restore has finished, or the restore is about to start. */
@@ -102,7 +105,32 @@ final class RestoreReport {
                 end().preflight(preflight),
                 "True",
                 SnapshotReason.DryRun,
-                "the restore is possible. Nothing was restored, because spec.dryRun is true");
+                beforeTheStart("the restore is possible. Nothing was restored, because spec.dryRun is true"));
+    }
+
+    /** The API server accepts a change of a Restore that has never started. */
+    private String beforeTheStart(String message) {
+        return resource.purpose() == RestorePurpose.USER
+                ? message + (message.endsWith(".") ? " " : ". ") + RUNS_ONCE
+                : message;
+    }
+
+    /** The status of a finished Restore for its current spec. A dry run is no success if the spec now asks for the data. */
+    RestoreStatus finished(List<Condition> conditions) {
+        boolean wasDryRun = Conditions.find(conditions, SUCCEEDED)
+                .filter(result -> result.getReason().equals(SnapshotReason.DryRun.name()))
+                .isPresent();
+        if (wasDryRun && !resource.getSpec().dryRun()) {
+            return with(
+                    before.toBuilder(),
+                    "False",
+                    SnapshotReason.InvalidSpec,
+                    "spec.dryRun was removed after the dry run, and nothing was restored. " + RUNS_ONCE);
+        }
+        return before.toBuilder()
+                .observedGeneration(resource.getMetadata().getGeneration())
+                .conditions(conditions)
+                .build();
     }
 
     /** The restore is about to start. */
