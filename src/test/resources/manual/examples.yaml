@@ -92,3 +92,11 @@ spec:
       labels: {app: example}
     spec:
       containers: [{name: example, image: example}]
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: example}
+spec:
+  accessModes: [ReadWriteMany]
+  capacity: {storage: 1Gi}
+  nfs: {server: nfs.example.org, path: /backups}

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.snapshot.TestCopies;
@@ -22,6 +23,11 @@ sealed interface RestorePolicy permits KeepPolicy, TestCopyPolicy, RecoveryPolic
             case DRILL -> new KeepPolicy(false, true);
             case USER, PROOF -> new KeepPolicy(false, false);
         };
+    }
+
+    /** Whether a user has applied it. The operator replaces its own Restores itself. */
+    static boolean isOfUser(Restore restore) {
+        return restore.purpose() == RestorePurpose.USER;
     }
 
     static String whyThisSnapshot(Restore restore) {

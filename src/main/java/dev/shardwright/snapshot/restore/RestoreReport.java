@@ -4,7 +4,6 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
@@ -110,9 +109,7 @@ final class RestoreReport {
 
     /** The API server accepts a change of a Restore that has never started. */
     private String beforeTheStart(String message) {
-        return resource.purpose() == RestorePurpose.USER
-                ? message + (message.endsWith(".") ? " " : ". ") + RUNS_ONCE
-                : message;
+        return RestorePolicy.isOfUser(resource) ? message + (message.endsWith(".") ? " " : ". ") + RUNS_ONCE : message;
     }
 
     /** The status of a finished Restore for its current spec. A dry run is no success if the spec now asks for the data. */
