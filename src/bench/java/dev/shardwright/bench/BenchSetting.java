@@ -10,7 +10,9 @@ enum BenchSetting {
     FLEET_NODES("bench.fleet-nodes", 3),
     /** Pairs of turns in the section eck. */
     ECK_PAIRS("bench.pairs", 5),
-    /** Pairs of runs in the section content, with and without the operator. The property sets both numbers. */
+    /** Pairs of a recovery and a restore by hand in the section recovery. */
+    RECOVERY_PAIRS("bench.pairs", 5),
+    /** Pairs of runs in the section content, with and without the operator. The property sets all three numbers. */
     PAIRS("bench.pairs", 2),
     /** Seconds for which an idle fleet is measured. */
     FLEET_IDLE("bench.fleet-idle", 60),

@@ -3,6 +3,7 @@ package dev.shardwright.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.Cluster;
@@ -19,8 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.ToDoubleFunction;
 
 /** Compares a recovery with an empty start and a restore by hand. Both get new nodes, whose code is not compiled yet. */
 final class RecoverySection implements Section {
@@ -43,7 +46,13 @@ final class RecoverySection implements Section {
     private TestNamespace namespace;
     private SharedFolder folder;
 
-    private record ByHand(double start, double restore) {}
+    private record ByHand(double start, double restore) {
+        double seconds() {
+            return start + restore;
+        }
+    }
+
+    private record Recovered(double seconds, List<Line> phases) {}
 
     @Override
     public String name() {
@@ -61,8 +70,46 @@ final class RecoverySection implements Section {
                 TestNamespace own = installation.namespace(name())) {
             namespace = own;
             folder = SharedFolder.in(own);
-            return recover(byHand(backUp()));
+            String snapshot = backUp();
+            List<Recovered> recovered = new ArrayList<>();
+            List<ByHand> byHand = new ArrayList<>();
+            Pairs seconds = Pairs.measure(
+                    BenchSetting.RECOVERY_PAIRS.number(),
+                    () -> {
+                        recovered.add(recover());
+                        return recovered.getLast().seconds();
+                    },
+                    () -> {
+                        byHand.add(byHand(snapshot));
+                        return byHand.getLast().seconds();
+                    });
+            return lines(middle(recovered, Recovered::seconds), middle(byHand, ByHand::seconds), seconds);
         }
+    }
+
+    /** The run with the median time, so that its phases add up. */
+    private static <R> R middle(List<R> runs, ToDoubleFunction<R> seconds) {
+        return runs.stream()
+                .sorted(Comparator.comparingDouble(seconds))
+                .toList()
+                .get(runs.size() / 2);
+    }
+
+    private static List<Line> lines(Recovered recovered, ByHand byHand, Pairs all) {
+        List<Line> lines = new ArrayList<>();
+        lines.add(Line.of("seconds", "`apply` to the first answer through the Service", recovered.seconds(), "s")
+                .detail("runs: " + all.ours()));
+        lines.addAll(recovered.phases());
+        lines.add(Line.of("empty-start", "an empty cluster: `apply` to the first answer", byHand.start(), "s"));
+        lines.add(Line.of("by-hand", "restore of the primaries by hand, without a limit", byHand.restore(), "s"));
+        lines.add(Line.of(
+                        "ratio",
+                        "recovery against the sum of these two, ratio",
+                        recovered.seconds() / byHand.seconds(),
+                        "",
+                        Goal.atMost(TIMES_BY_HAND))
+                .detail("sums: " + all.baseline()));
+        return lines;
     }
 
     private ClusterManifest manifest(String file, String name) {
@@ -125,26 +172,24 @@ final class RecoverySection implements Section {
         }
     }
 
-    private List<Line> recover(ByHand byHand) {
+    private Recovered recover() {
         try (RecoveryTimeline timeline = new RecoveryTimeline(namespace)) {
-            new Resources(namespace).apply("SnapshotRepository", "backups", REPOSITORY);
+            Resources resources = new Resources(namespace).apply("SnapshotRepository", "backups", REPOSITORY);
             Cluster cluster = namespace.apply(
                     manifest("mixed", LOST).put("/restoreFrom", "{repositoryRef: {name: backups}, ifNone: Wait}"));
             Instant answered = firstAnswer(cluster, DOCUMENTS_PER_INDEX);
             assertHasAll(cluster);
-            double seconds = timeline.secondsUntil(answered);
-            List<Line> lines = new ArrayList<>();
-            lines.add(Line.of("seconds", "`apply` to the first answer through the Service", seconds, "s"));
-            lines.addAll(timeline.phases(answered));
-            lines.add(Line.of("empty-start", "an empty cluster: `apply` to the first answer", byHand.start(), "s"));
-            lines.add(Line.of("by-hand", "restore of the primaries by hand, without a limit", byHand.restore(), "s"));
-            lines.add(Line.of(
-                    "ratio",
-                    "recovery against the sum of these two, ratio",
-                    seconds / (byHand.start() + byHand.restore()),
-                    "",
-                    Goal.atMost(TIMES_BY_HAND)));
-            return lines;
+            Recovered recovered = new Recovered(timeline.secondsUntil(answered), timeline.phases(answered));
+            resources.delete(SnapshotRepository.class, "backups", TIMEOUT);
+            remove(cluster);
+            FastWaiting.until("no Restore", () -> namespace
+                    .client()
+                    .resources(Restore.class)
+                    .inNamespace(namespace.name())
+                    .list()
+                    .getItems()
+                    .isEmpty());
+            return recovered;
         }
     }
 
