@@ -182,13 +182,7 @@ final class RecoverySection implements Section {
             Recovered recovered = new Recovered(timeline.secondsUntil(answered), timeline.phases(answered));
             resources.delete(SnapshotRepository.class, "backups", TIMEOUT);
             remove(cluster);
-            FastWaiting.until("no Restore", () -> namespace
-                    .client()
-                    .resources(Restore.class)
-                    .inNamespace(namespace.name())
-                    .list()
-                    .getItems()
-                    .isEmpty());
+            FastWaiting.until("no Restore", () -> resources.all(Restore.class).isEmpty());
             return recovered;
         }
     }

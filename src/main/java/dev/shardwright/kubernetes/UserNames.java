@@ -27,6 +27,11 @@ public final class UserNames {
         return user.getMetadata().getNamespace() + "_" + user.getMetadata().getName();
     }
 
+    /** The ElasticUser of an account, as namespace/name. */
+    public static String resourceOf(String account) {
+        return account.replace('_', '/');
+    }
+
     /** The two names that the user of an application can have. While its password is replaced, both exist. */
     public static List<String> withPassword(String account) {
         return List.of(PREFIX + account + "_1", PREFIX + account + "_2");

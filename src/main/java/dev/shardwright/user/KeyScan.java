@@ -106,7 +106,7 @@ final class KeyScan {
                         .formatted(
                                 ids.size(),
                                 ids.size() == 1 ? "key" : "keys",
-                                account.replace('_', '/'),
+                                UserNames.resourceOf(account),
                                 ShortList.of(ids)),
                 whyRevoked(account, accounts)));
     }

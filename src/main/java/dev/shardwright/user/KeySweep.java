@@ -5,6 +5,7 @@ import dev.shardwright.cluster.users.Account;
 import dev.shardwright.cluster.users.Accounts;
 import dev.shardwright.elasticsearch.security.SecurityApi;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.kubernetes.UserNames;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +96,7 @@ final class KeySweep {
         if (openSince.isEmpty() || clock.instant().isBefore(openSince.get().plus(PATIENCE))) {
             return Optional.empty();
         }
-        List<String> users = owners.stream().map(name -> name.replace('_', '/')).toList();
+        List<String> users = owners.stream().map(UserNames::resourceOf).toList();
         return Optional.of("API keys of ElasticUsers should have been revoked, and may still be valid"
                 + (users.isEmpty() ? "" : " (" + ShortList.of(users) + ")") + ". "
                 + (cause.isEmpty() ? "There are many, and the operator is invalidating them" : cause));

@@ -294,10 +294,10 @@ public final class Cluster {
 
     /** Deletes a pod, and waits until Kubernetes has created the next one. */
     public void replacePod(String pod) {
-        String old = pod(pod).orElseThrow().getMetadata().getUid();
+        String old = Pods.uid(pod(pod).orElseThrow());
         deletePod(pod);
         Waiting.until("a new pod " + pod, Duration.ofMinutes(3), this::progress, () -> pod(pod).filter(
-                        found -> !found.getMetadata().getUid().equals(old))
+                        found -> !Pods.uid(found).equals(old))
                 .isPresent());
     }
 

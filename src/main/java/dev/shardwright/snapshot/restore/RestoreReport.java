@@ -109,7 +109,11 @@ final class RestoreReport {
 
     /** The API server accepts a change of a Restore that has never started. */
     private String beforeTheStart(String message) {
-        return RestorePolicy.isOfUser(resource) ? message + (message.endsWith(".") ? " " : ". ") + RUNS_ONCE : message;
+        return RestorePolicy.isOfUser(resource) ? withFullStop(message) + " " + RUNS_ONCE : message;
+    }
+
+    private static String withFullStop(String text) {
+        return text.endsWith(".") ? text : text + ".";
     }
 
     /** The status of a finished Restore for its current spec. A dry run is no success if the spec now asks for the data. */
@@ -159,7 +163,7 @@ final class RestoreReport {
 
     /** The Restore is being deleted before it has finished, and its changes cannot be set back now. */
     RestoreStatus leaving(String why) {
-        String message = why + (why.endsWith(".") ? "" : ".") + " This Restore is being deleted. It is kept until the"
+        String message = withFullStop(why) + " This Restore is being deleted. It is kept until the"
                 + " settings of the restored indices are set back. To delete it without that: kubectl annotate"
                 + " restores.shardwright.dev " + resource.getMetadata().getName() + " " + Labels.FORCE_DELETE + "=true";
         return with(at(Step.PuttingBack).waitingFor(why), "False", SnapshotReason.DeletionPending, message);
