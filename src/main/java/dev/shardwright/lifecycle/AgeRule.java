@@ -27,7 +27,7 @@ final class AgeRule {
         }
         Optional<Instant> since =
                 switch (age.from()) {
-                    case Name -> names.flatMap(dates -> dates.end(name));
+                    case Name -> names.flatMap(dates -> named(index, dates, facts));
                     case Creation -> created(index);
                     case LastWrite ->
                         created(index).flatMap(created -> Optional.ofNullable(
@@ -35,6 +35,14 @@ final class AgeRule {
                                 .map(newest -> later(newest, created)));
                 };
         return since.map(time -> rollover.map(other -> later(time, other)).orElse(time));
+    }
+
+    private static Optional<Instant> named(IndexDetails index, NameDate dates, IndexFacts facts) {
+        boolean isAmbiguous = facts.stream(index.name()).isEmpty()
+                && created(index)
+                        .filter(time -> dates.mayBeMonth(index.name(), time))
+                        .isPresent();
+        return isAmbiguous ? Optional.empty() : dates.end(index.name());
     }
 
     private static Optional<Instant> created(IndexDetails index) {

@@ -223,7 +223,7 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
         private String unknownAge() {
             return switch (spec.age().from()) {
                 case Name ->
-                    "its name has no date in the form "
+                    "its name has no date that is completely and only in the form "
                             + Optional.ofNullable(spec.age().pattern()).orElse(NameDate.USUAL)
                             + ", or it is not known when it was rolled over";
                 case Creation -> "it is not known when it was created or rolled over";

@@ -123,7 +123,11 @@ record LifecycleReport(IndexLifecycle resource, Instant now) {
                 .findFirst()
                 .map(step -> "; next: " + step + " at " + Timestamps.text(step.at()))
                 .orElse("; no change is planned");
+        List<KeptIndex> undated = kept(plan, LifecycleReason.DateUnknown).stream()
+                .filter(index -> !plan.unreadable().contains(index))
+                .toList();
         String notes = note("cannot be read", plan.unreadable())
+                + note("have no known age", undated)
                 + note("are not deleted", kept(plan, LifecycleReason.LastOfAlias))
                 + note("are not closed", kept(plan, LifecycleReason.KeptOpen));
         return resource.getSpec().dryRun()

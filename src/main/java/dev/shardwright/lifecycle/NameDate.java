@@ -5,13 +5,16 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,8 +23,9 @@ import java.util.regex.Pattern;
  *
  * @param pattern finds dates, with one group for each field
  * @param fields the letters of the fields, in the order of the groups
+ * @param rest judges what a name has besides these dates
  */
-record NameDate(Pattern pattern, List<String> fields) {
+record NameDate(Pattern pattern, List<String> fields, RestOfName rest) {
     static final String USUAL = "yyyy.MM.dd";
 
     /** The fields of a date, from the longest to the shortest. The shortest one that a name has is its period. */
@@ -31,6 +35,9 @@ record NameDate(Pattern pattern, List<String> fields) {
     private static final List<ChronoUnit> UNITS =
             List.of(ChronoUnit.YEARS, ChronoUnit.MONTHS, ChronoUnit.DAYS, ChronoUnit.HOURS);
     private static final Pattern PARTS = Pattern.compile("'([^']*)'|([A-Za-z])\\2*|.", Pattern.DOTALL);
+    private static final Pattern BACKING_INDEX =
+            Pattern.compile(".*[.][df]s-.+-([0-9]{4}[.][0-9]{2}[.][0-9]{2})-[0-9]{6}[^0-9]*");
+    private static final int FIRST_YEAR = 1900;
 
     /**
      * Reads a pattern such as yyyy.MM.dd.
@@ -41,13 +48,19 @@ record NameDate(Pattern pattern, List<String> fields) {
         // A date must not begin or end within a longer number.
         StringBuilder regex = new StringBuilder("(?<![0-9])");
         List<String> fields = new ArrayList<>();
+        List<String> separators = new ArrayList<>();
+        StringBuilder separator = new StringBuilder();
         Matcher part = PARTS.matcher(text);
         while (part.find()) {
             if (part.group(2) == null) {
-                regex.append(Pattern.quote(part.group(1) == null ? part.group() : part.group(1)));
+                String literal = part.group(1) == null ? part.group() : part.group(1);
+                regex.append(Pattern.quote(literal));
+                separator.append(literal);
             } else {
                 regex.append("([0-9]{").append(part.group().length()).append("})");
                 fields.add(part.group());
+                separators.add(separator.toString());
+                separator.setLength(0);
             }
         }
         if (fields.isEmpty() || !(isSame(fields, first(fields.size())) || isSame(fields, WEEKS))) {
@@ -55,7 +68,10 @@ record NameDate(Pattern pattern, List<String> fields) {
                     + "' is not a date: use yyyy, yyyy.MM, yyyy.MM.dd, yyyy.MM.dd.HH or xxxx.ww, with any characters"
                     + " between them. Other letters must be in single quotes");
         }
-        return new NameDate(Pattern.compile(regex.append("(?![0-9])").toString()), List.copyOf(fields));
+        return new NameDate(
+                Pattern.compile(regex.append("(?![0-9])").toString()),
+                List.copyOf(fields),
+                RestOfName.of(fields, separators));
     }
 
     private static List<String> first(int count) {
@@ -70,38 +86,101 @@ record NameDate(Pattern pattern, List<String> fields) {
                 .equals(allowed.stream().sorted().toList());
     }
 
-    /** The end of the period in a name; empty if it has no date. If it has several, the latest one counts. */
+    /**
+     * The end of the period in a name. If it has several, the latest one counts. Empty if it has no date, or one that
+     * the pattern does not describe completely.
+     */
     Optional<Instant> end(String name) {
-        List<Instant> ends = new ArrayList<>();
+        List<Found> dates = dates(name);
+        Optional<Found> latest = dates.stream().max(Comparator.comparing(Found::end));
+        Optional<Instant> backingDay = backingDay(name);
+        if (backingDay.isPresent()) {
+            return latest.map(date -> Collections.max(List.of(date.end(), backingDay.get())));
+        }
+        List<MatchResult> understood = new ArrayList<>();
+        for (Found date : dates) {
+            if (exists(date.text())
+                    && (understood.isEmpty()
+                            || understood.getLast().end() <= date.text().start())) {
+                understood.add(date.text());
+            }
+        }
+        return latest.filter(date ->
+                        understood.contains(date.text()) && !rest.hasPartOfDate(name, understood, year(date.text())))
+                .map(Found::end);
+    }
+
+    /**
+     * Whether a name with a week may mean a month. 2026.12 can be both, so the creation of the index decides: it is
+     * after that week, and in that month.
+     */
+    boolean mayBeMonth(String name, Instant created) {
+        YearMonth month = YearMonth.from(created.atOffset(ZoneOffset.UTC));
+        return isWeekly()
+                && dates(name).stream()
+                        .anyMatch(date -> !created.isBefore(date.end())
+                                && date.text().group().chars().noneMatch(Character::isLetter)
+                                && year(date.text()) == month.getYear()
+                                && number("ww", date.text()) == month.getMonthValue());
+    }
+
+    /** A part of a name that matches the pattern, and the end of its period. */
+    private record Found(MatchResult text, Instant end) {}
+
+    /** All matches, also those that overlap. */
+    private List<Found> dates(String name) {
+        List<Found> dates = new ArrayList<>();
         Matcher found = pattern.matcher(name);
         for (boolean more = found.find(); more; more = found.find(found.start() + 1)) {
             try {
-                ends.add(end(found).toInstant(ZoneOffset.UTC));
+                dates.add(new Found(found.toMatchResult(), end(found).toInstant(ZoneOffset.UTC)));
             } catch (DateTimeException e) {
                 // These digits are no date. For example, they name a 13th month.
             }
         }
-        return ends.stream().max(Comparator.naturalOrder());
+        return dates;
     }
 
-    private LocalDateTime end(Matcher found) {
-        if (fields.contains("xxxx")) {
-            return LocalDate.of(number("xxxx", found), 1, 4) // always in the first week
-                    .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, number("ww", found))
-                    .with(DayOfWeek.MONDAY)
-                    .plusWeeks(1)
-                    .atStartOfDay();
+    /** The end of the day that Elasticsearch has put into the name of an index of a data stream. */
+    private static Optional<Instant> backingDay(String name) {
+        Matcher backing = BACKING_INDEX.matcher(name);
+        return backing.matches() ? of(USUAL).end(backing.group(1)) : Optional.empty();
+    }
+
+    /** False for a counter such as 000001, and for week 53 of a year with 52 weeks. */
+    private boolean exists(MatchResult found) {
+        return year(found) >= FIRST_YEAR
+                && (!isWeekly() || monday(found).get(IsoFields.WEEK_BASED_YEAR) == year(found));
+    }
+
+    private LocalDateTime end(MatchResult found) {
+        if (isWeekly()) {
+            return monday(found).plusWeeks(1).atStartOfDay();
         }
-        return LocalDateTime.of(number("yyyy", found), number("MM", found), number("dd", found), hour(found), 0)
+        return LocalDateTime.of(year(found), number("MM", found), number("dd", found), hour(found), 0)
                 .plus(1, UNITS.get(fields.size() - 1));
     }
 
-    private int hour(Matcher found) {
+    private LocalDate monday(MatchResult found) {
+        return LocalDate.of(year(found), 1, 4) // always in the first week
+                .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, number("ww", found))
+                .with(DayOfWeek.MONDAY);
+    }
+
+    private boolean isWeekly() {
+        return fields.contains("ww");
+    }
+
+    private int year(MatchResult found) {
+        return number(isWeekly() ? "xxxx" : "yyyy", found);
+    }
+
+    private int hour(MatchResult found) {
         return fields.contains("HH") ? number("HH", found) : 0;
     }
 
     /** A missing month or day is the first one. */
-    private int number(String field, Matcher found) {
+    private int number(String field, MatchResult found) {
         int group = fields.indexOf(field);
         return group < 0 ? 1 : Integer.parseInt(found.group(group + 1));
     }
