@@ -1724,6 +1724,40 @@ spec:
                           type: array
                       type: object
                   type: object
+                snapshotProgress:
+                  description: "The progress of each running restore, and of the oldest\
+                    \ running snapshot of each repository, for which later ones wait.\
+                    \ While they advance, no node that they need is stopped."
+                  items:
+                    properties:
+                      advancedAt:
+                        description: "When these numbers were last seen to change\
+                          \ (RFC 3339). It is updated at most every 15 minutes. 12\
+                          \ hours after this time, it no longer holds restarts, evictions\
+                          \ or an upgrade."
+                        type: string
+                      bytes:
+                        description: "The copied bytes. A snapshot counts only complete\
+                          \ files, and a restore only the shards that it still copies."
+                        type: integer
+                      repository:
+                        description: The name of the repository in Elasticsearch.
+                        type: string
+                      restore:
+                        description: true for a restore of this snapshot.
+                        type: boolean
+                      shards:
+                        description: The number of shards that have ended.
+                        type: integer
+                      snapshot:
+                        description: The name of the snapshot in the repository.
+                        type: string
+                      throttledMillis:
+                        description: How long writes to the repository have waited
+                          for its rate limit.
+                        type: integer
+                    type: object
+                  type: array
                 snapshotsRunningSince:
                   description: "Since when snapshots or restores run without a pause\
                     \ (RFC 3339). For 12 hours from then, no node that they need is\

@@ -81,7 +81,12 @@ public record ElasticClusterStatus(
         Boolean plannedChange,
 
         @JsonPropertyDescription("The snapshot before the current or the last upgrade of Elasticsearch.")
-        UpgradeSnapshotStatus upgradeSnapshot)
+        UpgradeSnapshotStatus upgradeSnapshot,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("The progress of each running restore, and of the oldest running snapshot of each"
+                + " repository, for which later ones wait. While they advance, no node that they need is stopped.")
+        List<SnapshotProgressStatus> snapshotProgress)
         implements HasConditions {
 
     public ElasticClusterStatus {
@@ -91,6 +96,51 @@ public record ElasticClusterStatus(
         certificates = Copies.of(certificates);
         conditions = Copies.of(conditions);
         findings = Copies.of(findings);
+        snapshotProgress = Copies.of(snapshotProgress);
+    }
+
+    /** A status without the progress of snapshots. */
+    public ElasticClusterStatus(
+            Long observedGeneration,
+            String health,
+            String version,
+            String clusterUUID,
+            String nodes,
+            String waitingFor,
+            BootstrapStatus bootstrap,
+            List<NodePlanStatus> plan,
+            List<TrialStatus> trials,
+            List<AutoscalingStatus> autoscaling,
+            List<CertificateStatus> certificates,
+            List<Condition> conditions,
+            RestartStatus lastRestart,
+            String snapshotsRunningSince,
+            RecoveryStatus recovery,
+            RecoveryPoint recoveryPoint,
+            List<FindingStatus> findings,
+            Boolean plannedChange,
+            UpgradeSnapshotStatus upgradeSnapshot) {
+        this(
+                observedGeneration,
+                health,
+                version,
+                clusterUUID,
+                nodes,
+                waitingFor,
+                bootstrap,
+                plan,
+                trials,
+                autoscaling,
+                certificates,
+                conditions,
+                lastRestart,
+                snapshotsRunningSince,
+                recovery,
+                recoveryPoint,
+                findings,
+                plannedChange,
+                upgradeSnapshot,
+                List.of());
     }
 
     /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.OverridableRule;
+import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -15,6 +16,7 @@ import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -32,15 +34,21 @@ public final class SnapshotRules {
      * What the plan says about snapshots, besides the rule of each node.
      *
      * @param since since when they run without a pause; empty if none runs
+     * @param progress what the status records of them
      * @param hibernation why a requested hibernation does not begin yet
      * @param again when the result can change although the facts mean the same
      */
-    public record Hold(Optional<Instant> since, Optional<String> hibernation, Optional<Instant> again) {}
+    public record Hold(
+            Optional<Instant> since,
+            List<SnapshotProgressStatus> progress,
+            Optional<String> hibernation,
+            Optional<Instant> again) {}
 
     public static Hold hold(PlanContext s) {
         Optional<String> hibernation = hibernation(s);
         return new Hold(
                 since(s),
+                SnapshotProgressRule.of(s).entries(),
                 hibernation,
                 hibernation
                         .map(why -> s.now().plusSeconds(2))

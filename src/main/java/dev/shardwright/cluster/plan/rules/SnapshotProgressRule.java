@@ -1,0 +1,121 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.SnapshotProgressStatus;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.elasticsearch.cluster.CopyCounters;
+import dev.shardwright.elasticsearch.cluster.CopyCounters.Copied;
+import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Decides whether a snapshot or restore advances or stands still. The snapshots of one repository copy each shard in turn,
+ * so the oldest one decides for all of them. The status has the last progress, so that it outlasts the operator.
+ */
+public final class SnapshotProgressRule {
+    /** It is this long because Elasticsearch counts only complete files, and one file can have the size of a shard. */
+    public static final Duration STANDSTILL = Duration.ofHours(12);
+
+    private static final Duration BETWEEN_WRITES = Duration.ofMinutes(15);
+
+    private final PlanContext s;
+    private final List<SnapshotProgressStatus> stored;
+    private final Optional<List<SnapshotActivity>> running;
+
+    private SnapshotProgressRule(PlanContext s) {
+        this.s = s;
+        this.stored = Optional.ofNullable(s.cluster().getStatus())
+                .map(ElasticClusterStatus::snapshotProgress)
+                .orElse(List.of());
+        this.running = s.seen().pods().isEmpty()
+                ? Optional.of(List.of())
+                : s.seen().elasticsearch().known().map(Known::snapshots);
+    }
+
+    public static SnapshotProgressRule of(PlanContext s) {
+        return new SnapshotProgressRule(s);
+    }
+
+    /** The next status.snapshotProgress. */
+    List<SnapshotProgressStatus> entries() {
+        return running.map(all -> all.stream()
+                        .map(this::first)
+                        .distinct()
+                        .map(this::entry)
+                        .toList())
+                .orElse(stored);
+    }
+
+    public boolean standsStill(SnapshotActivity activity) {
+        return !s.now().isBefore(advancedAt(activity).plus(STANDSTILL));
+    }
+
+    /** When it last advanced, or the snapshot for which it waits. */
+    public Instant advancedAt(SnapshotActivity activity) {
+        return Timestamps.parse(entry(first(activity)).advancedAt()).orElseThrow();
+    }
+
+    private SnapshotActivity first(SnapshotActivity activity) {
+        return queue(activity).stream()
+                .min(Comparator.comparing(other -> other.start().orElse(Instant.MAX)))
+                .orElse(activity);
+    }
+
+    private List<SnapshotActivity> queue(SnapshotActivity activity) {
+        Task task = task(activity);
+        return running.orElse(List.of()).stream()
+                .filter(other -> task.isRestore()
+                        ? task(other).equals(task)
+                        : !other.isRestore() && task(other).repository().equals(task.repository()))
+                .toList();
+    }
+
+    private SnapshotProgressStatus entry(SnapshotActivity activity) {
+        Task task = task(activity);
+        Optional<SnapshotProgressStatus> before =
+                stored.stream().filter(entry -> isOf(task, entry)).findFirst();
+        Optional<Instant> at = before.flatMap(entry -> Timestamps.parse(entry.advancedAt()));
+        if (at.isPresent()
+                && (s.now().isBefore(at.get().plus(BETWEEN_WRITES)) || !hasAdvanced(activity, before.orElseThrow()))) {
+            return before.orElseThrow();
+        }
+        return new SnapshotProgressStatus(
+                task.repository(),
+                task.snapshot(),
+                task.isRestore() ? Boolean.TRUE : null,
+                activity.done(),
+                copied(activity).map(Copied::bytes).orElse(null),
+                copied(activity).map(Copied::throttledMillis).orElse(null),
+                Timestamps.text(s.now()));
+    }
+
+    /** The rate limit is that of the repository, so later snapshots could hide that the first one stands still. */
+    private boolean hasAdvanced(SnapshotActivity activity, SnapshotProgressStatus before) {
+        boolean isAlone = queue(activity).size() == 1;
+        return !Objects.equals(before.shards(), activity.done())
+                || copied(activity)
+                        .filter(now -> !Objects.equals(before.bytes(), now.bytes())
+                                || (isAlone && !Objects.equals(before.throttledMillis(), now.throttledMillis())))
+                        .isPresent();
+    }
+
+    private static boolean isOf(Task task, SnapshotProgressStatus entry) {
+        return task.equals(new Task(Boolean.TRUE.equals(entry.restore()), entry.repository(), entry.snapshot()));
+    }
+
+    private static Task task(SnapshotActivity activity) {
+        return new Task(activity.isRestore(), "", activity.name());
+    }
+
+    private static Optional<Copied> copied(SnapshotActivity activity) {
+        return CopyCounters.NONE.of(task(activity));
+    }
+}

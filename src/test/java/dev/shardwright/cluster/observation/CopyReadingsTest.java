@@ -1,0 +1,54 @@
+package dev.shardwright.cluster.observation;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.answer.Reply;
+import dev.shardwright.elasticsearch.cluster.CopyCounters;
+import dev.shardwright.elasticsearch.cluster.CopyCounters.Copied;
+import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CopyReadingsTest {
+    private static final Task TASK = new Task(false, "backups", "nightly");
+    private static final CopyCounters COUNTERS = new CopyCounters(Map.of(TASK, new Copied(1, 0)));
+
+    private final CopyReadings readings = new CopyReadings();
+    private final List<Integer> minutesOfReads = new ArrayList<>();
+    private Reply<CopyCounters> reply = Reply.answer(COUNTERS);
+
+    @Test
+    void shortSnapshotCostsNoRequestAndALongOneFew() {
+        poll(0, 10);
+        poll(10, 13, TASK);
+        poll(13, 20);
+        poll(20, 32, TASK);
+        assertThat(minutesOfReads).containsExactly(24, 29);
+    }
+
+    @Test
+    void newOperatorReadsAtOnceAndKeepsTheCountersAfterAFailure() {
+        poll(0, 1, TASK);
+        reply = Reply.failure(FailureKind.UNREACHABLE, "no answer");
+        poll(1, 7, TASK);
+        assertThat(minutesOfReads).containsExactly(0, 5);
+        assertThat(readings.last()).isEqualTo(COUNTERS);
+    }
+
+    private void poll(int from, int until, Task... running) {
+        for (int minute = from; minute < until; minute++) {
+            int now = minute;
+            readings.update(
+                    List.of(running),
+                    tasks -> {
+                        minutesOfReads.add(now);
+                        return reply;
+                    },
+                    NOW.plusSeconds(60L * minute));
+        }
+    }
+}
