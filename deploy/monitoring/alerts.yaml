@@ -14,13 +14,10 @@ spec:
           annotations:
             summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is red: a primary shard is missing.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ClusterRed.md
-        # Not while a rolling restart makes progress.
         - alert: ClusterYellow
           expr: |-
             elasticsearch_cluster_health_status{color="yellow"} == 1
-            unless on (namespace, cluster)
-              changes(count by (namespace, cluster) (shardwright_node_plan{intent="Restart"})[30m:1m]) > 0
-            unless on (namespace, cluster) shardwright_node_plan{rule="MinReadyNotReached"}
+            unless on (namespace, cluster) shardwright_cluster_progressing == 1
           for: 30m
           labels: {severity: warning}
           annotations:
@@ -47,12 +44,12 @@ spec:
           annotations:
             summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.name }} does not answer, or has no master.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ClusterUnreachable.md
-        # The same node for ten minutes. In a rolling restart, each is away for a shorter time.
         - alert: NodesMissing
           expr: |-
             max by (namespace, cluster, name) (
-              shardwright_node_plan{state!="Member", intent!="Remove", rule!~"Paused|ShutdownInProgress"}
+              shardwright_node_plan{state!="Member", intent!="Remove", rule!="Paused"}
             ) == 1
+            unless on (namespace, cluster) shardwright_cluster_progressing == 1
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -63,9 +60,7 @@ spec:
             elasticsearch_cluster_health_unassigned_shards > 0
             and elasticsearch_cluster_health_initializing_shards == 0
             and elasticsearch_cluster_health_relocating_shards == 0
-            unless on (namespace, cluster)
-              changes(count by (namespace, cluster) (shardwright_node_plan{intent="Restart"})[30m:1m]) > 0
-            unless on (namespace, cluster) shardwright_node_plan{rule="MinReadyNotReached"}
+            unless on (namespace, cluster) shardwright_cluster_progressing == 1
           for: 30m
           labels: {severity: warning}
           annotations:
@@ -237,9 +232,8 @@ spec:
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/OperatorStuck.md
         - alert: OperatorStuck
           expr: |-
-            changes(count by (namespace, cluster) (shardwright_node_plan{intent!="Keep", rule!="Paused"})[1h:1m]) == 0
-            unless on (namespace, cluster) elasticsearch_cluster_health_relocating_shards > 0
-            unless on (namespace, cluster) shardwright_node_plan{rule=~"SnapshotRunning|MinReadyNotReached"}
+            count by (namespace, cluster) (shardwright_node_plan{intent!="Keep", rule!="Paused"})
+            unless on (namespace, cluster) shardwright_cluster_progressing == 1
           for: 2h
           labels: {severity: warning, kind: ElasticCluster}
           annotations:

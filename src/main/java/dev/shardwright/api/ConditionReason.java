@@ -139,7 +139,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "for a minute, the cluster has not served or has lacked a member, and nothing is under way that would end this. Or it has made no"
-                    + " [progress](waits.md#when-a-wait-becomes-stalled) towards its spec for 14 minutes",
+                    + " [progress](waits.md#when-a-wait-becomes-stalled) towards its spec for 14 minutes, or for 30 while a node starts",
             "the message says what it waits for"),
     NodesNotReady(
             Stalled,

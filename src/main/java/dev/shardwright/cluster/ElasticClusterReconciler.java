@@ -97,6 +97,13 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         return monitor.statistics(cluster);
     }
 
+    /** Whether a cluster advances and needs no user. */
+    public boolean isProgressing(ElasticCluster cluster) {
+        ResourceID id = ResourceID.fromResource(cluster);
+        ClusterState state = states.get(id);
+        return state != null && state.progress().isProgressing(cluster, monitor.facts(id), clock.instant());
+    }
+
     /** For each cluster that has had an ElasticUser, whether API keys that should have ended may still be valid. */
     public Map<ResourceID, Boolean> keysOverdue() {
         return directory.realms().keysOverdue();

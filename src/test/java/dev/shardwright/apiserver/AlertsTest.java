@@ -25,11 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsTest {
     private static final String CLUSTER = "{namespace='prod',cluster='es'}";
     private static final String NODE = "{namespace='prod',cluster='es',name='es-data-0',es_data_node='true'}";
+    private static final String PROGRESSING = "shardwright_cluster_progressing" + CLUSTER;
     private static final String FIRING = "count by (alertname, severity) (ALERTS{alertstate='firing'})";
 
     /** A cluster without problems. A value for each minute: 1x600 is 1 for ten hours. */
     private static final Map<String, String> HEALTHY = Map.ofEntries(
             Map.entry("shardwright_leader{}", "1x600"),
+            Map.entry(PROGRESSING, "0x600"),
             Map.entry("shardwright_recovery_point_action_needed" + CLUSTER, "0x600"),
             Map.entry("shardwright_api_keys_overdue" + CLUSTER, "0x600"),
             Map.entry(condition("ElasticCluster", "Ready", "True", "AllNodesReady"), "1x600"),
@@ -298,6 +300,7 @@ class AlertsTest {
         Map<String, String> series = new TreeMap<>(HEALTHY);
         series.put(plan("es-data-0", "Restart", "Joining", "ShutdownInProgress"), "1x10 stale");
         series.put(plan("es-data-0", "Keep", "Starting", "none"), "_x11 1x2 stale");
+        series.put(PROGRESSING, "1x13 0x9");
         ObjectNode test = test("long shutdown", series);
         for (int minute = 0; minute <= 15; minute++) {
             expect(test, minute, List.of());
@@ -305,14 +308,31 @@ class AlertsTest {
         run();
     }
 
-    /** With one upgraded node, the replicas of its new primary shards have no place. */
+    /** With one upgraded node, the replicas of its new primary shards have no place. So the cluster is yellow. */
     @Test
-    void noneFiresWhileAnUpgradeWaitsForMinReadySeconds() throws IOException, InterruptedException {
+    void longWaitsFireOnlyAfterTheirProgressHasEnded() throws IOException, InterruptedException {
+        for (String rule : List.of("MinReadyNotReached", "SnapshotNotTaken", "SnapshotRunning", "ClusterNotHealthy")) {
+            Map<String, String> series = new TreeMap<>(HEALTHY);
+            series.put(plan("es-data-0", "Restart", "Member", rule), "1x400");
+            series.put(of("elasticsearch_cluster_health_status", CLUSTER, "color='yellow'"), "1x400");
+            series.put("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "1x400");
+            series.put(PROGRESSING, "1x200 0x200");
+            ObjectNode test = test(rule, series);
+            expect(test, 200, List.of());
+            expect(test, 232, List.of("ClusterYellow warning", "ShardsStuck warning"));
+            expect(test, 322, List.of("ClusterYellow warning", "ShardsStuck warning", "OperatorStuck warning"));
+        }
+        run();
+    }
+
+    @Test
+    void nodeThatStartsIsMissingOnlyAfterItsProgressHasEnded() throws IOException, InterruptedException {
         Map<String, String> series = new TreeMap<>(HEALTHY);
-        series.put(plan("es-data-0", "Restart", "Member", "MinReadyNotReached"), "1x150");
-        series.put(of("elasticsearch_cluster_health_status", CLUSTER, "color='yellow'"), "1x150");
-        series.put("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "1x150");
-        expect(test("long wait", series), 140, List.of());
+        series.put(plan("es-data-1", "Keep", "Joining", "none"), "1x60");
+        series.put(PROGRESSING, "1x30 0x30");
+        ObjectNode test = test("slow start", series);
+        expect(test, 30, List.of());
+        expect(test, 42, List.of("NodesMissing warning"));
         run();
     }
 
@@ -337,6 +357,7 @@ class AlertsTest {
             series.put(plan(node, "Keep", "Member", "none"), "_x" + (start + 3) + " 1x200");
             restartedProcess(series, node, start);
         }
+        series.put(PROGRESSING, "1x" + end + " 0x60");
         ObjectNode test = test("planned restart", series);
         for (int minute = 0; minute <= end + 50; minute++) {
             expect(test, minute, List.of());

@@ -26,8 +26,6 @@ final class NoProgress {
      */
     static final Duration LIMIT = Duration.ofMinutes(14);
 
-    private static final String DURATION = "no progress for " + LIMIT.toMinutes() + " minutes";
-
     private static final int MOST_NODES = 2;
 
     private NoProgress() {}
@@ -38,10 +36,14 @@ final class NoProgress {
     }
 
     static Stream<Finding> of(ReconcileResult report) {
-        return report.lastProgress().map(last -> last.plus(LIMIT)).stream()
-                .map(deadline -> report.found(StatusCheck.Standstill, ConditionReason.ShardsNotAllocated)
-                        .filter(any -> !report.now().isBefore(deadline) && readsShards(report))
-                        .orElseGet(() -> diagnosis(report, Finding.CLUSTER, deadline, DURATION)));
+        return report.lastProgress().stream()
+                .map(last -> report.found(StatusCheck.Standstill, ConditionReason.ShardsNotAllocated)
+                        .filter(any -> !report.now().isBefore(last.deadline()) && readsShards(report))
+                        .orElseGet(() -> diagnosis(
+                                report,
+                                Finding.CLUSTER,
+                                last.deadline(),
+                                "no progress for " + last.limit().toMinutes() + " minutes")));
     }
 
     /** After a step or a start of the operator, shards and their explanation must first be read again. */

@@ -7,6 +7,9 @@ import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,18 +27,35 @@ final class NodeFindings {
     private NodeFindings() {}
 
     static Stream<Finding> keptVolumes(ReconcileResult report) {
-        if (report.plan().bootstrap().reason() != ConditionReason.InspectingVolumes) {
+        List<NodePlan> masters = report.plan().nodes().stream()
+                .filter(node -> node.view().isMasterEligible())
+                .toList();
+        if (report.plan().bootstrap().reason() != ConditionReason.InspectingVolumes
+                || masters.stream().anyMatch(node -> NodeStarts.isStarting(node, report))) {
             return Stream.empty();
         }
         return Timestamps.parse(report.cluster().getMetadata().getCreationTimestamp()).stream()
                 .map(created -> new Finding(
                         ConditionReason.KeptVolumesWithoutMaster,
                         Finding.CLUSTER,
-                        created.plus(INSPECTION),
+                        endOfInspection(created, masters, report),
                         report.plan().bootstrap().message()
                                 + ". If the earlier resource never became ready, its volumes hold no data: delete this"
                                 + " resource and its volume claims, and apply it again. Otherwise restore all"
                                 + " volumes of its master nodes"));
+    }
+
+    /** After a slow start, the election still gets its time. A restart of the operator gives it none. */
+    private static Instant endOfInspection(Instant created, List<NodePlan> masters, ReconcileResult report) {
+        if (report.wasFound(StatusCheck.KeptVolumes, Finding.CLUSTER)) {
+            return Finding.AT_ONCE;
+        }
+        Stream<Instant> elections = masters.stream()
+                .flatMap(node -> node.view().pod().flatMap(report.seen().elasticsearch()::ownAnswerOf).stream())
+                .map(answer -> answer.since().plus(Outage.LIMIT));
+        return Stream.concat(Stream.of(created.plus(INSPECTION)), elections)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     static Stream<Finding> election(ReconcileResult report, boolean isLost) {

@@ -4,11 +4,8 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
-import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
-import dev.shardwright.cluster.resources.SuspendedPod;
 import dev.shardwright.elasticsearch.answer.FailureKind;
-import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.Comparator;
@@ -30,9 +27,6 @@ final class Outage {
 
     /** A changed password or certificate needs up to two minutes to reach the nodes, which serve meanwhile. */
     private static final Duration FOR_CREDENTIALS = Duration.ofMinutes(3);
-
-    /** A node opens its port before it loads shards, so the size of its data does not count. */
-    private static final Duration SLOWEST_START = Duration.ofMinutes(4);
 
     private static final Set<FailureKind> OF_CREDENTIALS =
             Set.of(FailureKind.TLS, FailureKind.UNAUTHORIZED, FailureKind.FORBIDDEN);
@@ -82,54 +76,6 @@ final class Outage {
                         deadline,
                         "nothing is under way that would end this"))
                 .stream();
-    }
-
-    /** A start for which clients wait has less time than others. */
-    static Stream<Finding> slowStarts(ReconcileResult report) {
-        if (!mustServe(report) || report.awaitsData() || unattended(report).contains(Finding.CLUSTER)) {
-            return Stream.empty();
-        }
-        return formerMembers(report)
-                .filter(node -> returns(node, report))
-                .filter(node -> report.seen().elasticsearch().pollFailure().isPresent()
-                        ? node.view().isMasterEligible()
-                        : report.isRed() && node.view().holdsShards())
-                .flatMap(node -> slowStart(node, report).stream())
-                .min(Comparator.comparing(Finding::deadline))
-                .stream();
-    }
-
-    private static Optional<Finding> slowStart(NodePlan node, ReconcileResult report) {
-        return node.view().pod().flatMap(pod -> switch (node.state()) {
-            case Starting ->
-                NodeCondition.runningInitContainer(pod)
-                        .filter(init -> !SuspendedPod.NAME.equals(init.getName()))
-                        .flatMap(init ->
-                                slowStart(node, init.getState().getRunning().getStartedAt(), " -c " + init.getName()));
-            case Joining ->
-                isKnownToStart(pod, report)
-                        ? NodeProcess.of(pod).flatMap(process -> slowStart(node, process.startedAt(), ""))
-                        : Optional.empty();
-            default -> Optional.empty();
-        });
-    }
-
-    /** A node that was not asked yet may have ended its start long ago. */
-    private static boolean isKnownToStart(Pod pod, ReconcileResult report) {
-        return report.seen().elasticsearch().ownAnswerOf(pod).isPresent()
-                || report.wasFound(StatusCheck.SlowStart, Finding.CLUSTER);
-    }
-
-    private static Optional<Finding> slowStart(NodePlan node, String startedAt, String containerOption) {
-        return Timestamps.parse(startedAt)
-                .map(start -> new Finding(
-                        ConditionReason.NoProgress,
-                        Finding.CLUSTER,
-                        start.plus(SLOWEST_START),
-                        node.node() + " has been starting for more than " + SLOWEST_START.toMinutes()
-                                + " minutes, and clients fail meanwhile. See kubectl logs " + node.node()
-                                + containerOption
-                                + ", and check whether its CPU, its volume or a download is too slow"));
     }
 
     /** What clients notice now. A node that is about to return to a cluster that serves is left out. */

@@ -1,11 +1,14 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
@@ -14,12 +17,13 @@ import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.kubernetes.Quantities;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What counts as progress towards the spec. */
+/** What counts as progress, for the status and for the alerts. */
 final class Progress {
     /** These rules wait until copies are assigned and started. */
     private static final Set<NodeRule> FOR_RECOVERIES = Set.of(
@@ -55,7 +59,7 @@ final class Progress {
         marks.put(
                 "nodes",
                 -report.plan().nodes().stream().filter(node -> !node.isDone()).count());
-        report.plan().nodes().forEach(node -> addMarks(node, marks));
+        report.plan().nodes().forEach(node -> addMarks(node, report, marks));
         report.seen()
                 .claims()
                 .forEach(claim -> marks.put(
@@ -93,6 +97,13 @@ final class Progress {
                         .isPresent();
     }
 
+    /** Whether missing copies are being recovered, also in a cluster that matches its spec. */
+    static boolean recoversCopies(ElasticsearchFacts facts, Instant now) {
+        return facts.fresh(now, BootstrapView.FRESH)
+                .filter(known -> known.health().initializingShards() > 0)
+                .isPresent();
+    }
+
     /** Whether the operator takes a step for a node or tries its template, or no node is left that waits. */
     static boolean appliesSpec(ReconcileResult report) {
         return report.plan().nodes().stream().allMatch(NodePlan::isDone)
@@ -117,10 +128,16 @@ final class Progress {
     }
 
     @SuppressWarnings("EnumOrdinal") // So are the rules and the phases.
-    private static void addMarks(NodePlan node, Map<String, Long> marks) {
+    private static void addMarks(NodePlan node, ReconcileResult report, Map<String, Long> marks) {
         String key = node.node() + " " + node.intent() + " "
                 + node.view().pod().map(Observation::revisionOf).orElse("");
         marks.put("state of " + key, rank(node));
+        if (node.view()
+                .pod()
+                .filter(pod -> NodeCondition.hasEndedItsStart(pod, report.seen().elasticsearch()))
+                .isPresent()) {
+            marks.put("start of " + key, 0L);
+        }
         if (!node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown))) {
             marks.put("rule of " + key, (long)
                     node.blockedBy().map(NodeRule::ordinal).orElse(NodeRule.values().length));

@@ -1,6 +1,8 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
@@ -30,7 +32,7 @@ public final class ProgressWatch {
     private Map<String, Instant> unattended = Map.of();
 
     /** The current wait; empty for a cluster that waits for nothing. */
-    private Optional<Wait> current = Optional.empty();
+    private volatile Optional<Wait> current = Optional.empty();
 
     /**
      * A wait for one generation of the spec.
@@ -38,7 +40,7 @@ public final class ProgressWatch {
      * @param countsFrom before this time, higher marks are only recorded
      * @param highest the highest value that each mark has had
      */
-    private record Wait(Long generation, Instant countsFrom, Instant lastProgress, Map<String, Long> highest) {}
+    private record Wait(Long generation, Instant countsFrom, LastProgress lastProgress, Map<String, Long> highest) {}
 
     /** Adds the times of an outage and of the last progress to the result of a reconcile, if the cluster waits. */
     public ReconcileResult follow(ReconcileResult result) {
@@ -56,10 +58,22 @@ public final class ProgressWatch {
         Wait before = (isFirstResult ? resumed(report) : current)
                 .flatMap(wait ->
                         Objects.equals(wait.generation(), generation) ? Optional.of(wait) : afterEdit(wait, report))
-                .orElseGet(() -> new Wait(generation, now, now, Map.of()));
+                .orElseGet(() -> new Wait(generation, now, new LastProgress(now, false), Map.of()));
         Wait after = next(before, report);
         remember(Optional.of(after));
         return report.withProgress(after.lastProgress());
+    }
+
+    /**
+     * Whether the cluster advances and needs no user. Alerts wait meanwhile. Any thread may call it.
+     *
+     * @param facts the current ones, because a recovery that begins or ends causes no reconcile
+     */
+    public boolean isProgressing(ElasticCluster cluster, ElasticsearchFacts facts, Instant now) {
+        return !Conditions.isTrue(cluster, ConditionType.Stalled.name())
+                && (current.filter(wait -> now.isBefore(wait.lastProgress().deadline()))
+                                .isPresent()
+                        || Progress.recoversCopies(facts, now));
     }
 
     /** An edit that cannot be applied is no progress, although it changes the marks. */
@@ -88,7 +102,7 @@ public final class ProgressWatch {
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
         Map<String, Long> highest = new HashMap<>(before.highest());
         marks.forEach((name, value) -> highest.merge(name, value, Math::max));
-        Instant last = before.lastProgress();
+        Instant last = before.lastProgress().at();
         if (Progress.isUnderWay(report)) {
             last = report.now();
         } else if (report.now().isBefore(before.countsFrom())) {
@@ -96,18 +110,25 @@ public final class ProgressWatch {
         } else if (!highest.equals(before.highest())) {
             last = report.now();
         }
-        return new Wait(before.generation(), before.countsFrom(), last, highest);
+        // A node that crashes during its start does not shorten the limit until it starts again.
+        boolean includesStart = report.away().stream().anyMatch(node -> NodeStarts.isStarting(node, report))
+                || (before.lastProgress().includesStart()
+                        && last.equals(before.lastProgress().at()));
+        return new Wait(before.generation(), before.countsFrom(), new LastProgress(last, includesStart), highest);
     }
 
     /** The wait that an earlier process has reported; empty if the status shows none. */
     private static Optional<Wait> resumed(ReconcileResult report) {
         Instant now = report.now();
         Instant stalled = now.minus(NoProgress.LIMIT).minusSeconds(1);
-        Optional<Instant> last = Optional.of(stalled)
+        Optional<Instant> last = Optional.of(now.minus(NodeStarts.LIMIT))
                 .filter(any -> NoProgress.wasFound(report))
                 .or(() -> waitsSince(report).map(since -> latest(Stream.of(since, stalled.plus(FIRST_LOOK)))));
-        return last.map(
-                at -> new Wait(report.cluster().getStatus().observedGeneration(), now.plus(FIRST_FACTS), at, Map.of()));
+        return last.map(at -> new Wait(
+                report.cluster().getStatus().observedGeneration(),
+                now.plus(FIRST_FACTS),
+                new LastProgress(at, false),
+                Map.of()));
     }
 
     private static Optional<Instant> waitsSince(ReconcileResult report) {

@@ -68,7 +68,7 @@ public record ReconcileResult(
         Optional<CapacityRisk> capacity,
         Map<String, Instant> unreadySince,
         Map<String, Instant> unattendedSince,
-        Optional<Instant> lastProgress,
+        Optional<LastProgress> lastProgress,
         StatusAdditions additions,
         Instant now) {
 
@@ -107,7 +107,7 @@ public record ReconcileResult(
         return ReconcileResultBuilder.builder(this).unattendedSince(since).build();
     }
 
-    ReconcileResult withProgress(Instant last) {
+    ReconcileResult withProgress(LastProgress last) {
         return ReconcileResultBuilder.builder(this)
                 .lastProgress(Optional.of(last))
                 .build();

@@ -32,7 +32,7 @@ enum StatusCheck {
     UnreadyNode(Kind.CAUSE, NodeFindings::unready),
     Shards(Kind.CAUSE_OF_OUTAGE, ShardFindings::of),
     UnexplainedOutage(Kind.OUTAGE, Outage::lasting),
-    SlowStart(Kind.OUTAGE, Outage::slowStarts),
+    SlowStart(Kind.OUTAGE, NodeStarts::overdue),
     FailedResize(Kind.CAUSE, KubernetesWaits::failedResize),
     BlockedWrites(Kind.CAUSE, report -> report.facts().flatMap(ConditionMessages::blockedWrites).stream()
             .map(message -> Finding.now(ConditionReason.WritesBlocked, Finding.CLUSTER, message))),
@@ -51,6 +51,7 @@ enum StatusCheck {
     Election(Kind.WAIT, report -> NodeFindings.election(report, false)),
     PendingPod(Kind.WAIT, KubernetesWaits::pending),
     Disruption(Kind.WAIT, Outage::current),
+    LongStart(Kind.ADVICE, NodeStarts::slow),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),
     Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),

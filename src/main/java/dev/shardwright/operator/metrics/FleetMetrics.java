@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -30,10 +31,17 @@ public final class FleetMetrics {
     private final Supplier<Optional<List<CustomResource<?, ?>>>> resources;
     private final StatisticsCache statistics;
     private final Supplier<Map<ResourceID, Boolean>> keysOverdue;
+    private final Predicate<ElasticCluster> isProgressing;
 
     /** The metrics of a running operator. */
     public FleetMetrics(Operator operator, ElasticClusterReconciler clusters, InstantSource clock) {
-        this(() -> resources(operator), clusters::statistics, clusters::keysOverdue, clock, TIMEOUT);
+        this(
+                () -> resources(operator),
+                clusters::statistics,
+                clusters::keysOverdue,
+                clusters::isProgressing,
+                clock,
+                TIMEOUT);
     }
 
     /**
@@ -42,15 +50,18 @@ public final class FleetMetrics {
      * @param resources all resources; empty if this process is not the leader
      * @param statistics reads the statistics of an Elasticsearch cluster
      * @param keysOverdue by cluster, whether API keys that should have ended may still be valid
+     * @param isProgressing whether a cluster advances and needs no user
      * @param timeout how long {@link #write} waits for Elasticsearch
      */
     FleetMetrics(
             Supplier<Optional<List<CustomResource<?, ?>>>> resources,
             Function<ResourceID, Reply<Statistics>> statistics,
             Supplier<Map<ResourceID, Boolean>> keysOverdue,
+            Predicate<ElasticCluster> isProgressing,
             InstantSource clock,
             Duration timeout) {
         this.keysOverdue = keysOverdue;
+        this.isProgressing = isProgressing;
         this.resources = resources;
         this.statistics = new StatisticsCache(statistics, clock, timeout);
     }
@@ -70,6 +81,7 @@ public final class FleetMetrics {
         text.metric("shardwright_leader", "gauge", "1 for the operator that reconciles. Others have no metrics here.");
         text.sample("shardwright_leader", 1);
         ResourceMetrics.write(all, text);
+        writeProgress(all, text);
         writeKeys(clusters, text);
         Column.write(
                 ElasticsearchColumns.CLUSTER,
@@ -77,6 +89,19 @@ public final class FleetMetrics {
                 text);
         Column.write(ElasticsearchColumns.NODE, nodes, text);
         text.flush();
+    }
+
+    private void writeProgress(List<CustomResource<?, ?>> all, MetricsText text) {
+        String name = "shardwright_cluster_progressing";
+        text.metric(
+                name,
+                "gauge",
+                "1 while a change, a start or a recovery in an ElasticCluster makes progress, otherwise 0.");
+        for (CustomResource<?, ?> resource : all) {
+            if (resource instanceof ElasticCluster cluster) {
+                text.sample(name, isProgressing.test(cluster) ? 1 : 0, ResourceMetrics.names(cluster));
+            }
+        }
     }
 
     private void writeKeys(Set<ResourceID> clusters, MetricsText text) {

@@ -365,7 +365,7 @@ final class ResourceMetrics {
     }
 
     /** As in the metrics of elasticsearch_exporter, where {@code name} is a node. */
-    private static String names(ElasticCluster cluster) {
+    static String names(ElasticCluster cluster) {
         return labels(
                 "namespace", cluster.getMetadata().getNamespace(),
                 "cluster", cluster.getMetadata().getName());

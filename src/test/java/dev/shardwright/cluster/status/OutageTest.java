@@ -119,43 +119,38 @@ class OutageTest extends ReconciledOverTime {
     }
 
     @Test
-    void startOfTheMajorityHasFourMinutes() {
-        assertThat(afterStartingFor(180, withoutMaster().pod("es-all-1", Pods::running)))
+    void startOfTheMajorityHasHalfAnHour() {
+        assertThat(afterStartingFor(1740, withoutMaster().pod("es-all-1", Pods::running)))
                 .startsWith("False Disrupted");
         assertThat(last.deadlines()).contains(Fixtures.NOW.plusSeconds(60));
-        assertThat(afterStartingFor(240, withoutMaster().pod("es-all-1", Pods::running)))
+        assertThat(afterStartingFor(1800, withoutMaster().pod("es-all-1", Pods::running)))
                 .startsWith("True NoProgress: es-all-0 has been starting");
     }
 
     @ParameterizedTest
-    @CsvSource({"RED, 180, False", "RED, 240, True NoProgress: es-all-0 has been starting", "YELLOW, 600, False"})
-    void slowStartOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, int time, String stalled) {
+    @CsvSource({
+        "RED, 900, False Disrupted",
+        "RED, 1800, True NoProgress: es-all-0 has been starting",
+        "YELLOW, 180, False NoActionNeeded",
+        "YELLOW, 900, False ActionRecommended: es-all-0 has been starting"
+    })
+    void slowStartOfADataNodeIsNamedBeforeItIsAnAlarm(ClusterHealth.Status health, int time, String stalled) {
         assertThat(afterStartingFor(time, SickScene.dropped().answers(a -> a.health(health))))
                 .startsWith(stalled);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "prepare, 180, False Disrupted",
+        "prepare, 900, False Disrupted",
         "suspended, 3600, False Disrupted",
-        "prepare, 240, True NoProgress: es-all-0 has been starting",
-        "fetch-dictionaries, 240, kubectl logs es-all-0 -c fetch-dictionaries"
+        "prepare, 1800, True NoProgress: es-all-0 has been starting",
+        "fetch-dictionaries, 1800, kubectl logs es-all-0 -c fetch-dictionaries"
     })
-    void initContainerOfTheOnlyNodeHasFourMinutes(String container, int time, String stalled) {
+    void initContainerOfTheOnlyNodeHasHalfAnHour(String container, int time, String stalled) {
         reconcile(SickScene.alone(FailureKind.NO_ENDPOINT)
                 .pod("es-all-0", pod -> pod.initRunningSince(container, Reports.ago(time))));
 
         assertThat(Reports.text(last, "Stalled")).contains(stalled);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"RED, True NoProgress: es-all-0 has been starting", "YELLOW, False"})
-    void slowInitContainerOfADataNodeIsAnAlarmOnlyIfClientsWait(ClusterHealth.Status health, String stalled) {
-        reconcile(SickScene.dropped()
-                .answers(a -> a.health(health))
-                .pod("es-all-0", pod -> pod.initRunningSince("prepare", Reports.ago(300))));
-
-        assertThat(Reports.text(last, "Stalled")).startsWith(stalled);
     }
 
     @Test

@@ -114,11 +114,43 @@ class ProgressWatchTest extends ReconciledOverTime {
     void nodeThatStartsAgainAndAgainMakesNoProgress() {
         Scene starting =
                 cluster().pod("es-data-1", p -> p.reports("present", "none")).answers(a -> a.without("es-data-1"));
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 16; i++) {
             run(1, notJoining());
             run(1, starting);
         }
         assertThat(text(last, "Stalled")).startsWith("True NoProgress");
+    }
+
+    @Test
+    void metricFollowsTheStatus() {
+        Scene recovering = cluster().changed().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"));
+        assertThat(isProgressingAfter(1, cluster())).isFalse();
+        assertThat(isProgressingAfter(60, recovering)).isTrue();
+        assertThat(isProgressingAfter(60, drain("logs/0: es-data-2>es-data-0 es-data-1")))
+                .isTrue();
+        assertThat(isProgressingAfter(13, drain("logs/0: es-data-2 es-data-1"))).isTrue();
+        assertThat(isProgressingAfter(2, drain("logs/0: es-data-2 es-data-1"))).isFalse();
+    }
+
+    @Test
+    void recoveryWithoutAChangeIsProgressAndAMissingReplicaIsNot() {
+        assertThat(isProgressingAfter(60, cluster().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"))))
+                .isTrue();
+        assertThat(isProgressingAfter(1, cluster().answers(a -> a.shards("logs/0: es-data-0 -"))))
+                .isFalse();
+    }
+
+    @Test
+    void recoveryHidesNoLostNodeFromTheAlerts() {
+        Scene scene = cluster().away("es-data-2").answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"));
+
+        assertThat(isProgressingAfter(2, scene)).isFalse();
+    }
+
+    private boolean isProgressingAfter(int minutes, Scene scene) {
+        run(minutes, scene);
+        last.cluster().setStatus(status.orElseThrow());
+        return watch.isProgressing(last.cluster(), last.seen().elasticsearch(), last.now());
     }
 
     @Test

@@ -61,6 +61,14 @@ class MetricsEndpointTest {
     }
 
     @Test
+    void eachClusterSaysWhetherItMakesProgress() {
+        assertThat(text.lines().filter(line -> line.startsWith("shardwright_cluster_progressing")))
+                .containsExactly(
+                        "shardwright_cluster_progressing{namespace=\"test\",cluster=\"edited\"} 0",
+                        "shardwright_cluster_progressing{namespace=\"prod\",cluster=\"search\"} 1");
+    }
+
+    @Test
     void keysThatHaveNotEndedAreReportedForClustersThatExist() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_api_keys_overdue")))
                 .containsExactly("shardwright_api_keys_overdue{namespace=\"prod\",cluster=\"search\"} 1");
@@ -69,7 +77,7 @@ class MetricsEndpointTest {
     @Test
     void invalidStatusDoesNotAffectOtherResources() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_") && line.contains("edited")))
-                .isEmpty();
+                .allMatch(line -> line.startsWith("shardwright_cluster_progressing"));
         assertThat(text).contains("name=\"search-hot-0\",intent=\"Keep\"");
     }
 

@@ -125,6 +125,7 @@ final class ServedMetrics implements AutoCloseable {
                 () -> Optional.of(resources()),
                 id -> connection.statistics(),
                 () -> Map.of(new ResourceID("search", "prod"), true, new ResourceID("deleted", "prod"), true),
+                cluster -> cluster.getMetadata().getName().equals("search"),
                 InstantSource.system(),
                 Duration.ofMinutes(1)));
         Router router = Router.router(vertx);
