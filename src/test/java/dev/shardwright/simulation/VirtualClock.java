@@ -6,16 +6,23 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Virtual time, and the events in it. Events of the same time happen in the order in which they were added. */
 public final class VirtualClock implements InstantSource {
     /** The time when each simulation begins. */
     public static final Instant START = Instant.parse("2026-05-01T12:00:00Z");
 
+    /** The time after a skip in which the polls catch up, and the longest pause between them. */
+    private static final long CATCH_UP = 2_500;
+
+    private static final long QUICKLY = 300;
+
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private long now;
     private long order;
+    private long skippedUntil;
 
     private record Event(long at, long order, Runnable what) {}
 
@@ -37,6 +44,43 @@ public final class VirtualClock implements InstantSource {
     /** Adds an event that happens after this time. */
     public void after(Duration delay, Runnable what) {
         after(delay.toMillis(), what);
+    }
+
+    /**
+     * Nothing that only repeats itself happens for this number of milliseconds, so that a day without a change takes few events.
+     * At the end, the polls of a minute follow each other quickly, and then the reconcile has current facts.
+     */
+    public void skip(long time) {
+        skippedUntil = now + time;
+    }
+
+    /** For how many milliseconds {@link #skip} still holds back reconciles. */
+    public long skipped() {
+        return Math.max(0, skippedUntil - now);
+    }
+
+    /** Adds an event that only repeats itself, so that {@link #skip} can delay it. */
+    public void repeatAfter(long delay, Runnable what) {
+        after(delay, () -> {
+            if (skipped() > 0) {
+                after(skipped(), what);
+            } else {
+                what.run();
+            }
+        });
+    }
+
+    /** Adds a poll, which can be cancelled, and which {@link #skip} can delay. */
+    public PollScheduler.Timer poll(Duration delay, Runnable what) {
+        AtomicReference<PollScheduler.Timer> current = new AtomicReference<>();
+        current.set(timer(skipped() > 0 ? Duration.ofMillis(Math.min(QUICKLY, delay.toMillis())) : delay, () -> {
+            if (skipped() > CATCH_UP) {
+                current.set(timer(Duration.ofMillis(skipped() - CATCH_UP), what));
+            } else {
+                what.run();
+            }
+        }));
+        return () -> current.get().cancel();
     }
 
     /** Adds an event that can be cancelled. */

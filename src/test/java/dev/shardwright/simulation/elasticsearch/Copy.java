@@ -21,6 +21,8 @@ public final class Copy {
     private int round;
     private History history = History.NONE;
     private int failures;
+    private Optional<Transfer> transfer = Optional.empty();
+    private int roundOfTransfer;
 
     Copy(boolean primary) {
         this.primary = primary;
@@ -63,6 +65,16 @@ public final class Copy {
     /** Increases with each change of the copy. This cancels a recovery or relocation that began earlier. */
     int round() {
         return round;
+    }
+
+    /** Its current recovery or relocation, if that is a long one. */
+    Optional<Transfer> transfer() {
+        return roundOfTransfer == round ? transfer : Optional.empty();
+    }
+
+    void begin(Transfer started) {
+        transfer = Optional.of(started);
+        roundOfTransfer = round;
     }
 
     /** Whether it can be read. */

@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** The routing table. Assigns, recovers, promotes, relocates and balances shard copies as the elected master does. */
 public final class Routing {
@@ -22,6 +24,8 @@ public final class Routing {
 
     private static final int SLOWER = 15;
 
+    private static final int RETRY = 1_000;
+
     private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
@@ -31,6 +35,7 @@ public final class Routing {
     private final List<Shard> shards = new ArrayList<>();
     private final Registrations registrations;
     private int allocations;
+    private OptionalLong nextTakes = OptionalLong.empty();
     private BiPredicate<EsNode, Index> cannotOpen = (node, index) -> false;
 
     Routing(VirtualClock clock, SeededRandom random, Trace trace, SimElasticsearch cluster) {
@@ -55,6 +60,19 @@ public final class Routing {
     /** From now on, copies fail on some nodes, as they do if a file or a plugin of their index is missing. */
     public void failWhere(BiPredicate<EsNode, Index> fails) {
         cannotOpen = fails;
+    }
+
+    /** The next recovery of a replica, or the next relocation, takes this number of milliseconds. */
+    public void letNextRecoveryTake(long time) {
+        nextTakes = OptionalLong.of(time);
+    }
+
+    /** The recovery of {@link #letNextRecoveryTake}, while it runs. */
+    public Optional<Transfer> longRecovery() {
+        return shards.stream()
+                .flatMap(s -> s.copies().stream())
+                .flatMap(c -> c.transfer().stream())
+                .findFirst();
     }
 
     /** The nodes on which an unassigned copy has failed, or that had it last. */
@@ -203,7 +221,7 @@ public final class Routing {
             copy.initialize(
                     node,
                     fresh ? ++allocations : node.volume().copies().get(shard).allocation());
-            later(copy, 200, 1_500, () -> {
+            later(shard, copy, 200, 1_500, () -> {
                 if (fails(shard, copy, node)) {
                     return;
                 }
@@ -245,7 +263,7 @@ public final class Routing {
         Optional<EsNode> node = known.isPresent() || clock.now() < copy.delayedUntil() ? known : best(shard, copy);
         node.ifPresent(n -> {
             copy.initialize(n, ++allocations);
-            later(copy, 500, known.isPresent() ? 2_000 : 8_000, () -> {
+            later(shard, copy, 500, known.isPresent() ? 2_000 : 8_000, () -> {
                 boolean source = shard.primary()
                         .flatMap(Copy::node)
                         .filter(cluster::isAlive)
@@ -274,7 +292,7 @@ public final class Routing {
         }
         EsNode from = copy.node().orElseThrow();
         copy.relocate(to, ++allocations);
-        later(copy, 800, 8_000, () -> {
+        later(shard, copy, 800, 8_000, () -> {
             shard.inSync().remove(copy.allocation());
             shard.inSync().add(copy.targetAllocation());
             from.volume().copies().remove(shard);
@@ -368,16 +386,32 @@ public final class Routing {
     }
 
     /** Runs the action after a random delay, unless the copy changes or one of its nodes stops first. */
-    private void later(Copy copy, int first, int last, Runnable done) {
+    private void later(Shard shard, Copy copy, int first, int last, Runnable done) {
+        if (nextTakes.isPresent() && (copy.isMoving() || !copy.isPrimary())) {
+            trace.log("elasticsearch", shard, " begins a recovery of ", nextTakes.getAsLong(), " ms");
+            copy.begin(new Transfer(clock, nextTakes.getAsLong()));
+            nextTakes = OptionalLong.empty();
+        }
         int round = copy.round();
         int slower = random.percent(SLOW) ? SLOWER : 1;
-        clock.after((long) slower * random.between(first, last), () -> {
-            boolean alive = copy.node().filter(cluster::isAlive).isPresent()
-                    && copy.target().filter(t -> !cluster.isAlive(t)).isEmpty();
-            if (copy.round() == round && alive) {
-                done.run();
-                reroute();
-            }
-        });
+        clock.after((long) slower * random.between(first, last), () -> finish(shard, copy, round, done));
+    }
+
+    private void finish(Shard shard, Copy copy, int round, Runnable done) {
+        if (copy.round() != round) {
+            return;
+        }
+        boolean waits = copy.transfer().filter(transfer -> !transfer.isDone()).isPresent()
+                || cluster.isMasterPaused()
+                || Stream.of(copy.node(), copy.target(), shard.primary().flatMap(Copy::node))
+                        .flatMap(Optional::stream)
+                        .anyMatch(cluster.pauses()::has);
+        if (waits) {
+            clock.repeatAfter(RETRY, () -> finish(shard, copy, round, done));
+        } else if (copy.node().filter(cluster::isAlive).isPresent()
+                && copy.target().filter(t -> !cluster.isAlive(t)).isEmpty()) {
+            done.run();
+            reroute();
+        }
     }
 }

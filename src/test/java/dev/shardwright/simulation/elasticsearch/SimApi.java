@@ -14,6 +14,7 @@ import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
@@ -39,6 +40,8 @@ import java.util.stream.Stream;
 public final class SimApi implements ElasticsearchApi, SimState {
     private static final List<FailureKind> PROBLEMS = List.of(FailureKind.values());
 
+    private static final int TIME_OUT = 5_000;
+
     private final VirtualClock clock;
     private final SeededRandom random;
     private final Trace trace;
@@ -48,6 +51,9 @@ public final class SimApi implements ElasticsearchApi, SimState {
     private List<String> endpoints = List.of();
     private final Set<String> withoutSize = new HashSet<>();
     private final Set<EsNode> fullHeaps = new HashSet<>();
+    private final Set<EsNode> passedOver = new HashSet<>(); // paused, and a request has timed out
+    private long healthTakes;
+    private long waited;
     private int failures;
     private int gaps;
     private int lagging;
@@ -126,6 +132,29 @@ public final class SimApi implements ElasticsearchApi, SimState {
         return new Reply.Failure<>(FailureKind.BUSY, "simulated", Optional.of(ServerState.HeapFull));
     }
 
+    /** From now on, the master needs this number of milliseconds for the health, which waits behind statistics. */
+    public void letHealthTake(long time) {
+        healthTakes = time;
+    }
+
+    /** For how many milliseconds the requests since the last call have waited for paused or slow nodes. */
+    public long takeWaitingTime() {
+        long time = waited;
+        waited = 0;
+        return time;
+    }
+
+    /** What a node answers at its own address. */
+    public NodeHealth healthOf(String name) {
+        if (cluster.pauses().of(name).isPresent()) {
+            waited += TIME_OUT;
+            return new NodeHealth(NodeHealth.State.SILENT);
+        }
+        return new NodeHealth(cluster.process(name)
+                .map(node -> cluster.isReady(node) ? NodeHealth.State.ANSWERS : NodeHealth.State.NO_MASTER)
+                .orElse(NodeHealth.State.CLOSED));
+    }
+
     /** Sets the nodes that receive the requests. */
     public void ask(List<String> nodes) {
         endpoints = List.copyOf(nodes);
@@ -143,7 +172,12 @@ public final class SimApi implements ElasticsearchApi, SimState {
         if (lagging > 0 && random.between(1, 1_000) <= lagging) {
             lag(random.between(5_000, EarlierState.LONGEST));
         }
-        return ask(() -> health.get(answers::health));
+        Reply<ClusterHealth> reply = ask(() -> health.get(answers::health));
+        if (reply instanceof Reply.Failure) {
+            return reply;
+        }
+        waited += Math.min(healthTakes, TIME_OUT);
+        return healthTakes > TIME_OUT ? Reply.failure(FailureKind.TIMED_OUT, "simulated") : reply;
     }
 
     /** The node that gets the requests applies no cluster state for this number of milliseconds. A master never lags. */
@@ -383,11 +417,32 @@ public final class SimApi implements ElasticsearchApi, SimState {
             trace.count(Fault.FAILED_REQUEST);
             return Optional.of(random.pick(PROBLEMS));
         }
+        if (meetsPausedNode(nodes)) {
+            waited += TIME_OUT;
+            return Optional.of(FailureKind.TIMED_OUT);
+        }
         return reached(nodes)
                 .map(node -> cluster.isReady(node) && cluster.master().isPresent()
                         ? Optional.<FailureKind>empty()
                         : Optional.of(FailureKind.NO_MASTER))
                 .orElse(Optional.of(FailureKind.UNREACHABLE));
+    }
+
+    /** The client goes on to the next node after a time-out. */
+    private boolean meetsPausedNode(List<String> nodes) {
+        Pauses pauses = cluster.pauses();
+        passedOver.removeIf(node -> !pauses.has(node));
+        if (pauses.nodes().isEmpty()) {
+            return false;
+        }
+        List<EsNode> before = nodes.stream()
+                .takeWhile(name -> cluster.process(name).isEmpty())
+                .flatMap(name -> pauses.of(name).stream())
+                .toList();
+        Optional<EsNode> next =
+                before.stream().filter(node -> !passedOver.contains(node)).findFirst();
+        next.ifPresent(passedOver::add);
+        return next.isPresent() || (reached(nodes).isEmpty() ? !before.isEmpty() : cluster.isMasterPaused());
     }
 
     private <T> List<T> withGaps(List<T> all) {

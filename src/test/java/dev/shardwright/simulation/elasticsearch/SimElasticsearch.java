@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The Elasticsearch processes and the cluster that they form: live processes, members and the elected master. A stopped
@@ -33,6 +34,7 @@ public final class SimElasticsearch {
     private final Set<EsNode> probedByPort = new HashSet<>();
     private final Set<EsNode> brokenProbes = new HashSet<>();
     private final Formation formation;
+    private final Pauses pauses;
     private BiConsumer<EsNode, Boolean> readiness = (node, is) -> {};
     private Optional<EsNode> master = Optional.empty();
     private boolean committed;
@@ -45,6 +47,7 @@ public final class SimElasticsearch {
         this.random = random;
         this.trace = trace;
         this.formation = new Formation(random.split());
+        this.pauses = new Pauses(clock, this);
         this.routing = new Routing(clock, random.split(), trace, this);
     }
 
@@ -88,21 +91,67 @@ public final class SimElasticsearch {
         end(node, random.between(8_000, 30_000));
     }
 
+    /** A running process does nothing until {@link #wake}. It does not count as alive meanwhile. */
+    public void pause(EsNode node) {
+        if (alive.remove(node)) {
+            trace.log("elasticsearch", node, " PAUSES");
+            pauses.begin(node);
+            changed();
+        }
+    }
+
+    /** A paused process goes on. If the master has removed it, it joins again. */
+    public void wake(EsNode node) {
+        if (pauses.end(node)) {
+            trace.log("elasticsearch", node, " WAKES");
+            missed.remove(node);
+            changed();
+            start(node);
+        }
+    }
+
+    public Pauses pauses() {
+        return pauses;
+    }
+
+    /** Whether another node checks this one: the master checks the members, and they check the master. */
+    boolean checks(EsNode node) {
+        return isLedBy(node) ? !liveMembers().isEmpty() : master.isEmpty() || master().isPresent();
+    }
+
+    /** Whether the nodes follow a master that is paused. */
+    boolean isMasterPaused() {
+        return master.filter(pauses::has).isPresent();
+    }
+
     private void end(EsNode node, int noticed) {
         alive.remove(node);
-        if (members.stream().noneMatch(member -> member.isMasterEligible() && alive.contains(member))) {
+        pauses.end(node);
+        if (members.stream()
+                .noneMatch(member -> member.isMasterEligible() && (alive.contains(member) || pauses.has(member)))) {
             // Transient settings are only in the memory of the nodes.
             routing.allocation().setTransientAwareness(List.of());
         }
         changed();
-        clock.after(noticed, () -> {
-            missed.add(node);
-            if (isLedBy(node)) {
-                master = Optional.empty();
-                reportReadiness();
-            }
-            soon(100, 1_500);
-        });
+        clock.after(noticed, () -> miss(node));
+    }
+
+    /** The other nodes detect that a process has failed. */
+    void miss(EsNode node) {
+        missed.add(node);
+        if (isLedBy(node)) {
+            master = Optional.empty();
+            reportReadiness();
+        }
+        soon(100, 1_500);
+    }
+
+    /** The nodes that the master takes for running. */
+    private List<EsNode> unsuspected() {
+        return Stream.concat(
+                        alive.stream(),
+                        pauses.nodes().stream().filter(node -> members.contains(node) && !missed.contains(node)))
+                .toList();
     }
 
     private void soon(int first, int last) {
@@ -115,7 +164,7 @@ public final class SimElasticsearch {
     private void coordinate() {
         coordinating = false;
         Set<String> live = ids(alive);
-        if (master.isPresent() && !votes.isMajority(live)) {
+        if (master.isPresent() && !votes.isMajority(ids(unsuspected()))) {
             trace.log("elasticsearch", master.get(), " steps down: no majority of ", votes.config());
             master = Optional.empty();
         }
@@ -149,7 +198,9 @@ public final class SimElasticsearch {
         if (!candidates.isEmpty()) {
             master = Optional.of(random.pick(candidates));
             trace.log("elasticsearch", master.get(), " is elected by ", votes.config());
-            members.stream().filter(m -> !alive.contains(m)).forEach(missed::add);
+            members.stream().filter(m -> !alive.contains(m) && !pauses.has(m)).forEach(missed::add);
+            pauses.nodes().forEach(missed::remove);
+            pauses.restartChecks();
             soon(200, 800);
         }
     }
@@ -210,7 +261,7 @@ public final class SimElasticsearch {
     private void vote() {
         EsNode leader = master.orElseThrow();
         Set<String> live = members.stream()
-                .filter(m -> alive.contains(m) && m.isMasterEligible())
+                .filter(m -> (alive.contains(m) || pauses.has(m)) && m.isMasterEligible())
                 .map(EsNode::id)
                 .collect(Collectors.toSet());
         if (votes.reconfigure(live, leader.id())) {
@@ -224,7 +275,7 @@ public final class SimElasticsearch {
         }
     }
 
-    private void reportReadiness() {
+    void reportReadiness() {
         for (EsNode node : List.copyOf(ready)) {
             if (!passesProbe(node)) {
                 ready.remove(node);
@@ -240,6 +291,9 @@ public final class SimElasticsearch {
 
     /** The readiness port is closed while the cluster state has a shutdown record of any type for the node id. */
     private boolean passesProbe(EsNode node) {
+        if (pauses.isUnnoticedByProbe(node)) {
+            return ready.contains(node);
+        }
         return isReady(node)
                 && !brokenProbes.contains(node)
                 && !(probedByPort.contains(node) && routing.shutdowns().containsKey(node.id()));

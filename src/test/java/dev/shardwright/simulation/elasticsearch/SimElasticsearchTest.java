@@ -167,6 +167,48 @@ class SimElasticsearchTest {
         assertThat(volumes.get("d0").refusal("9.0.0")).isEmpty();
     }
 
+    @Test
+    void theMasterDropsAPausedNodeAfterItsProbeHasFailedAndTakesItBack() {
+        form("8.19.4", "d0");
+        index("i", 1, 0);
+        EsNode node = cluster.process("d0").orElseThrow();
+
+        cluster.pause(node);
+        advance(11_000);
+        assertThat(cluster.wasReportedReady(node)).isTrue();
+        advance(19_000);
+        assertThat(cluster.wasReportedReady(node)).isFalse();
+        assertThat(holders()).containsExactly("d0");
+        advance(5_000);
+        assertThat(cluster.members()).doesNotContain(node);
+
+        cluster.wake(node);
+        advance(30_000);
+        assertThat(cluster.wasReportedReady(node)).isTrue();
+        assertThat(holders()).containsExactly("d0");
+    }
+
+    @Test
+    void aPausedMasterIsReplacedUnlessAllNodesPause() {
+        form("8.19.4", "d0");
+        EsNode leader = cluster.master().orElseThrow();
+        List<EsNode> all = cluster.liveMembers();
+
+        all.forEach(cluster::pause);
+        advance(240_000);
+        all.forEach(cluster::wake);
+        advance(5_000);
+        assertThat(cluster.master()).contains(leader);
+
+        cluster.pause(leader);
+        advance(30_000);
+        assertThat(cluster.master()).isEmpty();
+        advance(10_000);
+        assertThat(cluster.master()).isPresent().get().isNotEqualTo(leader);
+        advance(35_000);
+        assertThat(cluster.members()).doesNotContain(leader);
+    }
+
     private void form(String version, String... data) {
         MASTERS.forEach(m -> start(m, version));
         Stream.of(data).forEach(d -> start(d, version));

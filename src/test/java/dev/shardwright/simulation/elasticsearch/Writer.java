@@ -26,7 +26,7 @@ public final class Writer {
         if (cluster.master().isPresent()) {
             cluster.routing().shards().forEach(this::write);
         }
-        clock.after(1_700, this::write);
+        clock.repeatAfter(1_700, this::write);
     }
 
     private void write(Shard shard) {

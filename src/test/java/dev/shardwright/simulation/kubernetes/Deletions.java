@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -36,6 +37,14 @@ public final class Deletions {
             case StatefulSet set when leaveChildren -> orphan(set);
             case StatefulSet set -> collect(set);
             default -> store.remove(object);
+        }
+    }
+
+    /** Deletes a pod with another grace period than its own. That of a pod which is being deleted only gets shorter. */
+    public void deleteWithin(Pod pod, Duration gracePeriod) {
+        Long earlier = pod.getMetadata().getDeletionGracePeriodSeconds();
+        if (earlier == null || gracePeriod.toSeconds() < earlier) {
+            mark(pod, gracePeriod.toSeconds());
         }
     }
 
@@ -95,6 +104,10 @@ public final class Deletions {
         long grace = object instanceof Pod pod && pod.getSpec().getNodeName() != null
                 ? pod.getSpec().getTerminationGracePeriodSeconds()
                 : 0;
+        mark(object, grace);
+    }
+
+    private void mark(HasMetadata object, long grace) {
         store.update(object, o -> {
             o.getMetadata()
                     .setDeletionTimestamp(clock.instant().plusSeconds(grace).toString());

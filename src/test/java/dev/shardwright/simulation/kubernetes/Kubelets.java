@@ -20,13 +20,16 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The scheduler and the kubelets: schedule, prepare, start and stop pods, and report their readiness and crashes. */
@@ -47,6 +50,9 @@ public final class Kubelets {
     private final Set<String> earlierRevisions = new HashSet<>();
     private final Set<String> inHook = new HashSet<>(); // UIDs of pods
     private int addresses;
+    private final Map<EsNode, Long> starting = new LinkedHashMap<>(); // since when
+    private LongSupplier startTimes = () -> 0;
+    private boolean reportsTimes;
 
     private record Running(EsNode node, String report, String ip, Instant since, boolean helperBroken) {
         PodStatus status(boolean ready) {
@@ -79,6 +85,21 @@ public final class Kubelets {
         elasticsearch.onReadiness(this::readiness);
     }
 
+    /** From now on, the conditions of running pods say when they have changed. */
+    public void reportTimes() {
+        reportsTimes = true;
+    }
+
+    /** From now on, each process needs one of these numbers of milliseconds before it opens its ports. */
+    public void letStartsTake(LongSupplier times) {
+        startTimes = times;
+    }
+
+    /** The processes that have not opened their ports yet, and when each was started. */
+    public Map<EsNode, Long> starting() {
+        return Collections.unmodifiableMap(starting);
+    }
+
     /** A host fails immediately, with all its processes. */
     public void lose(String host) {
         trace.log("kubernetes", "HOST LOST ", host);
@@ -87,6 +108,7 @@ public final class Kubelets {
             Optional<Running> process =
                     Optional.ofNullable(running.remove(pod.getMetadata().getUid()));
             process.ifPresent(r -> elasticsearch.vanish(r.node));
+            process.ifPresent(r -> starting.remove(r.node));
             clock.after(random.between(35_000, 45_000), () -> store.current(pod)
                     .filter(p -> PodStatuses.isReady(p) && !hosts.isUp(host))
                     .ifPresent(p -> process.ifPresent(r -> report(p, r.status(false)))));
@@ -98,6 +120,7 @@ public final class Kubelets {
         Running process = running.remove(pod.getMetadata().getUid());
         if (process != null) {
             trace.log("kubelet", "CRASH of ", process.node.name());
+            starting.remove(process.node);
             elasticsearch.stop(process.node);
             report(pod, PodStatuses.crashing(process.report, process.ip, "killed"));
             soon(10_000, 40_000, pod, this::start);
@@ -258,7 +281,17 @@ public final class Kubelets {
         if (ReadinessProbe.needsPort(pod.getSpec())) {
             elasticsearch.probeByPort(node);
         }
-        elasticsearch.start(node);
+        long takes = startTimes.getAsLong();
+        if (takes == 0) {
+            elasticsearch.start(node);
+            return;
+        }
+        starting.put(node, clock.now());
+        clock.after(takes, () -> {
+            if (starting.remove(node) != null) {
+                elasticsearch.start(node);
+            }
+        });
     }
 
     static boolean cannotBePulled(String image) {
@@ -314,13 +347,29 @@ public final class Kubelets {
         return 1_000 * Long.parseLong(options, 0, options.indexOf(' '), 10);
     }
 
+    /** A paused process does not react to SIGTERM. It stops when it wakes, or is killed after the grace period. */
+    private boolean ignoresSignal(Pod pod) {
+        Running process = running.get(pod.getMetadata().getUid());
+        return process != null
+                && elasticsearch.pauses().has(process.node)
+                && store.current(pod)
+                        .filter(p -> clock.instant()
+                                .isBefore(Instant.parse(p.getMetadata().getDeletionTimestamp())))
+                        .isPresent();
+    }
+
     private void stop(Pod pod) {
+        if (ignoresSignal(pod)) {
+            clock.after(1_000, () -> stop(pod));
+            return;
+        }
         Running process = running.remove(pod.getMetadata().getUid());
         if (process == null) {
             clock.after(random.between(50, 1_000), () -> store.current(pod).ifPresent(store::remove));
             return;
         }
         trace.log("kubelet", "stops ", process.node.name());
+        starting.remove(process.node);
         elasticsearch.stop(process.node);
         clock.after(random.between(300, 8_000), () -> store.current(pod).ifPresent(store::remove));
     }
@@ -349,7 +398,17 @@ public final class Kubelets {
     }
 
     private void report(Pod pod, PodStatus status) {
-        store.current(pod).ifPresent(p -> store.update(p, copy -> copy.setStatus(status)));
+        store.current(pod)
+                .ifPresent(p -> store.update(
+                        p,
+                        copy -> copy.setStatus(
+                                reportsTimes && "Running".equals(status.getPhase())
+                                        ? PodStatuses.withTimes(
+                                                status,
+                                                p.getStatus(),
+                                                hosts.isUp(p.getSpec().getNodeName()),
+                                                clock.instant())
+                                        : status)));
     }
 
     private void soon(int first, int last, Pod pod, Consumer<Pod> step) {

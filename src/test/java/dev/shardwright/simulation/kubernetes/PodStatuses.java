@@ -4,10 +4,12 @@ import dev.shardwright.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** The pod statuses that a kubelet reports. */
 public final class PodStatuses {
@@ -109,6 +111,35 @@ public final class PodStatuses {
                         .withMessage(terminationMessage)
                         .endTerminated()
                         .endLastState()
+                        .build());
+    }
+
+    /**
+     * A status with the times at which its conditions have changed. The containers of a host that is down keep their last
+     * state.
+     */
+    static PodStatus withTimes(PodStatus next, PodStatus before, boolean isHostUp, Instant now) {
+
+        String ready = next.getConditions().getFirst().getStatus();
+        return new PodStatusBuilder(next)
+                .withConditions(
+                        condition("Ready", ready, before, now),
+                        condition("ContainersReady", isHostUp ? ready : "True", before, now))
+                .editFirstContainerStatus()
+                .withReady(!isHostUp || ready.equals("True"))
+                .endContainerStatus()
+                .build();
+    }
+
+    private static PodCondition condition(String type, String status, PodStatus before, Instant now) {
+        return before.getConditions().stream()
+                .filter(c -> c.getType().equals(type) && c.getStatus().equals(status))
+                .findFirst()
+                .orElseGet(() -> new PodConditionBuilder()
+                        .withType(type)
+                        .withStatus(status)
+                        .withLastTransitionTime(
+                                now.truncatedTo(ChronoUnit.SECONDS).toString())
                         .build());
     }
 

@@ -6,10 +6,12 @@ import dev.shardwright.kubernetes.apply.KubernetesApi;
 import dev.shardwright.simulation.Trace;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The Kubernetes API as the operator uses it. */
 public final class SimKubernetes implements KubernetesApi {
@@ -121,6 +123,15 @@ public final class SimKubernetes implements KubernetesApi {
 
     @Override
     public void delete(HasMetadata object) {
+        delete(object, live -> deletions.delete(live, false));
+    }
+
+    @Override
+    public void deleteWithin(Pod pod, Duration gracePeriod) {
+        delete(pod, live -> deletions.deleteWithin((Pod) live, gracePeriod));
+    }
+
+    private void delete(HasMetadata object, Consumer<HasMetadata> deletion) {
         String effect = "delete " + ApiFault.name(object);
         interruptions.before(effect);
         HasMetadata live = live(object).orElseThrow(() -> ApiFault.notFound(object));
@@ -134,7 +145,7 @@ public final class SimKubernetes implements KubernetesApi {
         listener.deletes(live, false);
         writes++;
         trace.log("operator", effect);
-        deletions.delete(live, false);
+        deletion.accept(live);
         interruptions.after(effect);
     }
 

@@ -4,12 +4,14 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.observation.ElasticsearchSteps;
+import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.observation.PollScheduler;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.elasticsearch.target.Endpoint;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.simulation.Fault;
@@ -24,6 +26,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -84,6 +87,10 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
         real.watch(CLUSTER, new Target(endpoints, false, "", "", List.of(), Optional.empty()), mode);
     }
 
+    void watchNodes(Map<NodeProcess, Endpoint> nodes) {
+        real.watchNodes(CLUSTER, nodes);
+    }
+
     @Override
     public void request(ResourceID cluster, List<ElasticsearchStep> steps) {
         interruptions.between("request " + steps);
@@ -93,7 +100,7 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
 
     @Override
     public Timer schedule(Duration delay, Runnable task) {
-        return clock.timer(delay.plusMillis(random.between(0, 50)), () -> operator.alive(this, task));
+        return clock.poll(delay.plusMillis(random.between(0, 50)), () -> operator.alive(this, task));
     }
 
     /** The answers are from the beginning of the job, and the monitor gets them at its end. */
@@ -105,7 +112,8 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
             trace.count(Fault.HANGING);
         }
         int latency = random.percent(3) ? random.between(500, 3_000) : random.between(2, 60);
-        clock.after(hangs ? TIME_OUT : latency, () -> operator.alive(this, () -> then.accept(result)));
+        long waited = api.takeWaitingTime();
+        clock.after(hangs ? TIME_OUT : latency + waited, () -> operator.alive(this, () -> then.accept(result)));
     }
 
     @Override
@@ -124,6 +132,10 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
     }
 
     private Object send(Method method, Object[] arguments) throws IllegalAccessException, InvocationTargetException {
+        if (method.getReturnType() == NodeHealth.class) {
+            String host = ((Endpoint) arguments[0]).hostName();
+            return api.healthOf(host.substring(0, host.indexOf('.')));
+        }
         if (method.getDeclaringClass() == ElasticsearchApi.Connection.class) {
             return null; // The nodes to ask are set by watch(), and there is nothing to close.
         }

@@ -14,6 +14,7 @@ import dev.shardwright.cluster.actions.KubernetesActions;
 import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
+import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.PendingDeletions;
@@ -85,6 +86,7 @@ public final class SimOperator {
     private int lag = 200;
     private int hanging;
     private boolean generatesKeys;
+    private boolean asksNodes;
     private int reconciles;
     private int statusWrites;
 
@@ -191,6 +193,11 @@ public final class SimOperator {
         generatesKeys = true;
     }
 
+    /** From now on, the operator asks nodes at their own addresses. That matters only if nodes pause or start slowly. */
+    public void askNodes() {
+        asksNodes = true;
+    }
+
     /** Starts a process. It has only the state from the API server. */
     public void start() {
         process = Optional.of(new OperatorProcess());
@@ -266,6 +273,10 @@ public final class SimOperator {
     }
 
     private void reconcile(OperatorProcess l) {
+        if (clock.skipped() > 0) {
+            clock.after(clock.skipped(), () -> alive(l.monitor, () -> reconcile(l)));
+            return;
+        }
         l.due = false;
         reconciles++;
         try {
@@ -287,6 +298,9 @@ public final class SimOperator {
                             .map(p -> p.getMetadata().getName())
                             .toList(),
                     mode);
+            if (asksNodes && result.uuid().isPresent()) {
+                l.monitor.watchNodes(NodeProcess.toAsk(SimResource.NAME, result.seen()));
+            }
         }
     }
 
