@@ -302,7 +302,11 @@ public enum ConditionReason implements Reason {
             "Unknown",
             "no node is running, or connections are refused or closed",
             "check the pods, and network policies between operator and pods, port 9200"),
-    TimedOut(Ready, "Unknown", "no complete answer within 5 s", "check load, garbage collection and disks"),
+    TimedOut(
+            Ready,
+            "Unknown",
+            "no complete answer within 5 s, or within 60 s from a node that is only busy",
+            "check load, garbage collection and disks"),
     NoMaster(
             Ready,
             "Unknown",

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Votes;
+import dev.shardwright.cluster.observation.Pace;
 import dev.shardwright.cluster.observation.ShardTable;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.Awareness;
@@ -58,6 +59,8 @@ public final class Answer {
     private Duration took = Duration.ZERO;
     private WriteBlocks writeBlocks = WriteBlocks.NONE;
     private Optional<AllocationExplanation> explanation = Optional.empty();
+    private boolean recoveriesStandStill;
+    private Pace pace = Pace.QUICK;
 
     private List<SnapshotActivity> snapshots = List.of();
 
@@ -307,6 +310,16 @@ public final class Answer {
         return this;
     }
 
+    public Answer copiesNothing() {
+        recoveriesStandStill = true;
+        return this;
+    }
+
+    public Answer pace(Pace ofPolls) {
+        pace = ofPolls;
+        return this;
+    }
+
     public ElasticsearchFacts facts() {
         Instant now = Fixtures.NOW;
         int initializing = (int) shards.stream()
@@ -337,7 +350,9 @@ public final class Answer {
                         took)),
                 writeBlocks,
                 explanation,
-                snapshots));
+                snapshots,
+                recoveriesStandStill,
+                pace));
     }
 
     /** The facts of a poll for restarts. */

@@ -39,11 +39,15 @@ public final class ClusterReadings {
     /** Which of them requests the persistent and transient settings instead. */
     private static final int DYNAMIC_SETTINGS_AT = 2;
 
+    private static final Set<Part> SMALL_ANSWERS_OF_MASTER = Set.of(Part.HEALTH, Part.VIEW, Part.DYNAMIC_SETTINGS);
+
     private final InstantSource clock;
     private final DetailsReader detailsReader;
     private final EnumSet<Part> due = EnumSet.noneOf(Part.class);
     private final WaitingShard waitingShard = new WaitingShard();
     private final NodeSetups setups = new NodeSetups();
+    private final RecoveryWatch recoveries = new RecoveryWatch();
+    private final PollTimes times = new PollTimes();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
     private Optional<Read<ClusterView>> view = Optional.empty();
     private Optional<Details> details = Optional.empty();
@@ -92,6 +96,8 @@ public final class ClusterReadings {
      * @return the failure that ended it, if there was one; then everything is read next time
      */
     public Optional<Failure<?>> read(ElasticsearchApi api, Depth depth) {
+        Instant began = clock.instant();
+        Duration ofMaster = Duration.ZERO;
         plan(depth);
         while (!due.isEmpty()) {
             Part part = due.iterator().next();
@@ -104,8 +110,11 @@ public final class ClusterReadings {
                         case VERSIONS -> take(api.versions(), this::use);
                         case DYNAMIC_SETTINGS -> take(api.dynamicSettings(), setups::use);
                     };
+            Duration took = Duration.between(asked, clock.instant());
             if (part == Part.DETAILS) {
-                detailsTook = Duration.between(asked, clock.instant());
+                detailsTook = took;
+            } else if (SMALL_ANSWERS_OF_MASTER.contains(part) && took.compareTo(ofMaster) > 0) {
+                ofMaster = took;
             }
             if (failure.isPresent()) {
                 detailsReader.forget();
@@ -113,6 +122,7 @@ public final class ClusterReadings {
                 return failure;
             }
             due.remove(part);
+            times.expectMoreLike(ofMaster);
         }
         if (!health.orElseThrow()
                 .value
@@ -125,6 +135,11 @@ public final class ClusterReadings {
         setups.update(api, view.orElseThrow().value.nodes(), clock.instant());
         waitingShard.update(
                 api, health.orElseThrow().value, processes(view.orElseThrow().value), details, clock.instant());
+        recoveries.update(api, health.orElseThrow().value, clock.instant());
+        times.add(Duration.between(began, clock.instant()), ofMaster);
+        if (PollTimes.isLate(ofMaster) && details.isPresent()) {
+            detailsTook = detailsTook.plus(ofMaster);
+        }
         return Optional.empty();
     }
 
@@ -133,7 +148,11 @@ public final class ClusterReadings {
      * left, the status has changed, or shards have begun or ceased to recover or to move. A failure counts too.
      */
     boolean healthChanged(ElasticsearchApi api) {
+        Instant asked = clock.instant();
         Optional<List<Object>> now = api.health().asOptional().map(ClusterReadings::outline);
+        if (now.isPresent()) {
+            times.expectMoreLike(Duration.between(asked, clock.instant()));
+        }
         return now.isEmpty() || !now.equals(health.map(last -> outline(last.value)));
     }
 
@@ -173,7 +192,14 @@ public final class ClusterReadings {
                 details,
                 seen.writeBlocks(),
                 waitingShard.explanation(),
-                seen.snapshots()));
+                seen.snapshots(),
+                recoveries.standsStill(),
+                times.pace()));
+    }
+
+    /** Any thread may call it. */
+    Pace pace() {
+        return times.pace();
     }
 
     /** Reads everything again next time. */
@@ -182,7 +208,10 @@ public final class ClusterReadings {
         due.add(Part.VIEW);
     }
 
-    /** How long the last read spent on shards and settings, successful or not; zero if it did not request them. */
+    /**
+     * How long the last read spent on shards and settings, successful or not; zero if it did not request them. A late answer
+     * of the master counts too, so that a slow check of the health does not begin before the steps of the next plan.
+     */
     Duration detailsTook() {
         return detailsTook;
     }

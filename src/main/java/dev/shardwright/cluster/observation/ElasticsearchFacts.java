@@ -67,6 +67,7 @@ public record ElasticsearchFacts(
      * @param writeBlocks why writes are refused
      * @param explanation why a shard copy has not moved for some time; empty if there is none, or if it is not known
      * @param snapshots the snapshots and restores that run
+     * @param recoveriesStandStill whether shards recover or move, but none has copied anything in the last minute
      */
     public record Known(
             Instant at,
@@ -80,9 +81,42 @@ public record ElasticsearchFacts(
             Optional<Details> details,
             WriteBlocks writeBlocks,
             Optional<AllocationExplanation> explanation,
-            List<SnapshotActivity> snapshots) {
+            List<SnapshotActivity> snapshots,
+            boolean recoveriesStandStill,
+            Pace pace) {
         public Known {
             nodes = List.copyOf(nodes);
+        }
+
+        /** The facts about a cluster that answers quickly, and in which no recovery stands still. */
+        public Known(
+                Instant at,
+                String clusterName,
+                Optional<String> clusterUuid,
+                boolean uuidCommitted,
+                Optional<String> masterNode,
+                List<Node> nodes,
+                Votes votes,
+                ClusterHealth health,
+                Optional<Details> details,
+                WriteBlocks writeBlocks,
+                Optional<AllocationExplanation> explanation,
+                List<SnapshotActivity> snapshots) {
+            this(
+                    at,
+                    clusterName,
+                    clusterUuid,
+                    uuidCommitted,
+                    masterNode,
+                    nodes,
+                    votes,
+                    health,
+                    details,
+                    writeBlocks,
+                    explanation,
+                    snapshots,
+                    false,
+                    Pace.QUICK);
         }
 
         /** The facts about a cluster that accepts writes, and in which no shard waits. */
@@ -111,7 +145,7 @@ public record ElasticsearchFacts(
                     List.of());
         }
 
-        private Known withoutDetails() {
+        private Known with(Optional<Details> otherDetails, Pace otherPace) {
             return new Known(
                     at,
                     clusterName,
@@ -121,10 +155,12 @@ public record ElasticsearchFacts(
                     nodes,
                     votes,
                     health,
-                    Optional.empty(),
+                    otherDetails,
                     writeBlocks,
                     explanation,
-                    snapshots);
+                    snapshots,
+                    recoveriesStandStill,
+                    otherPace);
         }
 
         private boolean meansTheSameAs(Known other) {
@@ -137,6 +173,8 @@ public record ElasticsearchFacts(
                     && writeBlocks.equals(other.writeBlocks)
                     && explanation.equals(other.explanation)
                     && snapshots.equals(other.snapshots)
+                    && recoveriesStandStill == other.recoveriesStandStill
+                    && pace.isMasterSlow() == other.pace.isMasterSlow()
                     && details.isPresent() == other.details.isPresent()
                     && (details.isEmpty() || details.get().meansTheSameAs(other.details.orElseThrow()))
                     && health.clusterName().equals(other.health.clusterName())
@@ -271,11 +309,15 @@ public record ElasticsearchFacts(
         }
     }
 
-    /** Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}. */
+    /**
+     * Facts that decisions may use: the last poll succeeded, and no part of them is older than {@code maxAge}, apart from
+     * the time that a slow cluster needs for its answers.
+     */
     public Optional<Known> fresh(Instant now, Duration maxAge) {
         return pollFailure.isPresent()
                 ? Optional.empty()
-                : known.filter(facts -> !facts.at().isBefore(now.minus(maxAge)));
+                : known.filter(facts -> !facts.at()
+                        .isBefore(now.minus(maxAge).minus(facts.pace().extraAge())));
     }
 
     /**
@@ -316,9 +358,14 @@ public record ElasticsearchFacts(
         return new ElasticsearchFacts(known, pollFailure, failure, ownAnswers);
     }
 
+    ElasticsearchFacts with(Pace pace) {
+        return new ElasticsearchFacts(known.map(k -> k.with(k.details, pace)), pollFailure, stepFailure, ownAnswers);
+    }
+
     /** A copy of these facts without shards and settings. */
     public ElasticsearchFacts withoutDetails() {
-        return new ElasticsearchFacts(known.map(Known::withoutDetails), pollFailure, stepFailure, ownAnswers);
+        return new ElasticsearchFacts(
+                known.map(k -> k.with(Optional.empty(), k.pace)), pollFailure, stepFailure, ownAnswers);
     }
 
     /** Whether both lead to the same decisions: times, messages and shard counters are ignored. */

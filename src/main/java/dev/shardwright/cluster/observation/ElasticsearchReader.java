@@ -69,6 +69,11 @@ final class ElasticsearchReader {
         return readings.detailsTook();
     }
 
+    /** Any thread may call it. */
+    Pace pace() {
+        return readings.pace();
+    }
+
     /** The connection to the cluster: a new one, or the existing one with the new {@code target}. */
     ElasticsearchApi.Connection connection(Target target) {
         if (connection.isEmpty()) {

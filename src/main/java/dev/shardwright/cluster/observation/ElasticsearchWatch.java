@@ -55,8 +55,9 @@ final class ElasticsearchWatch {
         on(none -> PollState.first(target, mode, scheduler.random()));
     }
 
+    /** The pace includes the running poll, so that the last facts do not expire while a slow cluster answers it. */
     ElasticsearchFacts facts() {
-        return state.facts().withOwnAnswers(ownAnswers.answers());
+        return state.facts().with(reader.pace()).withOwnAnswers(ownAnswers.answers());
     }
 
     /** Uses the connection of the polls, and can run at the same time. */

@@ -77,7 +77,10 @@ final class NoProgress {
                     .map(failure -> withoutAnswer(failure, knowsCause))
                     .ifPresent(parts::add);
         }
-        if (Progress.waitsForShards(report)) {
+        if (recoveriesStandStill(report)) {
+            parts.add("shards are being recovered or moved, but nothing is copied: see GET _cat/recovery?active_only,"
+                    + " and the logs of the nodes that it names");
+        } else if (Progress.waitsForShards(report)) {
             parts.add(explanation(report)
                     .map(AllocationExplanation::text)
                     .orElse("shards are not assigned: see GET _cluster/allocation/explain"));
@@ -108,6 +111,10 @@ final class NoProgress {
     /** If a node is away, its shards are only a consequence. */
     private static boolean isAboutShards(ReconcileResult report) {
         return Progress.waitsForShards(report) && report.away().isEmpty();
+    }
+
+    private static boolean recoveriesStandStill(ReconcileResult report) {
+        return report.facts().filter(Known::recoveriesStandStill).isPresent();
     }
 
     private static Optional<AllocationExplanation> explanation(ReconcileResult report) {

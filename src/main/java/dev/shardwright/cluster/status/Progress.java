@@ -82,7 +82,7 @@ final class Progress {
     }
 
     /**
-     * Whether something goes on that ends by itself and can take hours. Elasticsearch fails a recovery that stands still.
+     * Whether something goes on that ends by itself and can take hours.
      * Shards that move elsewhere in the cluster do not count.
      */
     static boolean isUnderWay(ReconcileResult report) {
@@ -93,14 +93,14 @@ final class Progress {
                 || MinReadyWait.end(report.plan().nodes()).isPresent()
                 || (snapshots.hibernation().isPresent() && snapshots.since().isPresent())
                 || report.facts()
-                        .filter(known -> movesAwaitedShards(report, known))
+                        .filter(known -> !known.recoveriesStandStill() && movesAwaitedShards(report, known))
                         .isPresent();
     }
 
     /** Whether missing copies are being recovered, also in a cluster that matches its spec. */
     static boolean recoversCopies(ElasticsearchFacts facts, Instant now) {
         return facts.fresh(now, BootstrapView.FRESH)
-                .filter(known -> known.health().initializingShards() > 0)
+                .filter(known -> known.health().initializingShards() > 0 && !known.recoveriesStandStill())
                 .isPresent();
     }
 

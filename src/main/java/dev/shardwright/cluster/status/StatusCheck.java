@@ -52,6 +52,7 @@ enum StatusCheck {
     PendingPod(Kind.WAIT, KubernetesWaits::pending),
     Disruption(Kind.WAIT, Outage::current),
     LongStart(Kind.ADVICE, NodeStarts::slow),
+    LateAnswers(Kind.ADVICE, SlowMaster::of),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),
     Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),

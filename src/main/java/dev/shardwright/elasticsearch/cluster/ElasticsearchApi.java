@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * Requests to an Elasticsearch cluster that the operator runs. A call never throws. It returns a complete answer or the
- * reason why there is none. It blocks for at most 5 seconds, or up to 60 where the work grows with the cluster.
+ * reason why there is none. It blocks for at most 5 seconds, or up to 60 where the work grows with the cluster
+ * or the node is only busy.
  */
 public interface ElasticsearchApi extends StateApi {
 
@@ -60,6 +61,14 @@ public interface ElasticsearchApi extends StateApi {
 
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
+
+    /**
+     * The bytes and operations that each running recovery has copied, by its shard, its node and its stage. Some recoveries
+     * can be missing, so an empty answer says nothing.
+     */
+    default Reply<Map<String, Long>> recoveredAmounts() {
+        return Reply.answer(Map.of());
+    }
 
     /** Why a copy is not assigned, or does not leave a node that is being drained. */
     Reply<AllocationExplanation> explain(ShardCopy copy);

@@ -71,7 +71,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     /** Creates a client, and sends nothing yet. */
     public HttpElasticsearch(Target target) {
-        this(target, Limits.STANDARD);
+        this(target, Limits.PATIENT);
     }
 
     public HttpElasticsearch(Target target, Duration budget) {
@@ -175,6 +175,14 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
                         ClusterJson.Sizes.class,
                         ClusterJson.Sizes::readable)
                 .as(Kind.TABLE));
+    }
+
+    @Override
+    public Reply<Map<String, Long>> recoveredAmounts() {
+        return client.ask(Request.getMap(
+                "/_recovery?active_only=true&expand_wildcards=all&filter_path=" + RecoveriesJson.FILTER,
+                RecoveriesJson.class,
+                RecoveriesJson::amounts));
     }
 
     @Override

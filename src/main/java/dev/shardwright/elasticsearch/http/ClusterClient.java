@@ -95,24 +95,24 @@ public final class ClusterClient {
 
     /** Sends a request to any node. */
     public <T> Reply<T> ask(Request<T> request) {
-        return ask(Optional.empty(), request);
+        return ask(Optional.empty(), request, limits.patience());
     }
 
     /** Sends a request to this node only. If it answers, it also gets the next requests, so one connection is enough. */
     public <T> Reply<T> askAndStay(Endpoint endpoint, Request<T> request) {
-        Reply<T> reply = askOnly(endpoint, request);
+        Reply<T> reply = ask(Optional.of(endpoint), request, limits.patience());
         if (reply instanceof Reply.Answer) {
             answered(endpoint);
         }
         return reply;
     }
 
-    /** Sends a request to this node only. */
+    /** Sends a request to this node only, and does not wait beyond its limit. */
     public <T> Reply<T> askOnly(Endpoint endpoint, Request<T> request) {
-        return ask(Optional.of(endpoint), request);
+        return ask(Optional.of(endpoint), request, Duration.ZERO);
     }
 
-    private <T> Reply<T> ask(Optional<Endpoint> only, Request<T> request) {
+    private <T> Reply<T> ask(Optional<Endpoint> only, Request<T> request, Duration patience) {
         State now;
         synchronized (this) {
             now = state;
@@ -133,7 +133,7 @@ public final class ClusterClient {
             Reply<T> reply = connections.inTurn(
                     first,
                     () -> only.isPresent()
-                            ? ask(now, connections, first, request, limits.of(request.kind()))
+                            ? ask(now, connections, first, request, limits.of(request.kind()), patience)
                             : askOneAfterTheOther(now, connections, first, request));
             connections.timedOut(reply instanceof Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT);
             return reply;
@@ -151,7 +151,7 @@ public final class ClusterClient {
         int attempts = Math.min(ATTEMPTS, endpoints.size());
         for (int attempt = 1; ; attempt++) {
             int index = (first + attempt - 1) % endpoints.size();
-            Reply<T> reply = ask(now, connections, endpoints.get(index), request, left(end));
+            Reply<T> reply = ask(now, connections, endpoints.get(index), request, left(end), limits.patience());
             if (!(reply instanceof Failure<T> failure)) {
                 answered(endpoints.get(index));
                 return reply;
@@ -168,7 +168,12 @@ public final class ClusterClient {
     }
 
     private <T> Reply<T> ask(
-            State now, Connections connections, Endpoint endpoint, Request<T> request, Duration limit) {
+            State now,
+            Connections connections,
+            Endpoint endpoint,
+            Request<T> request,
+            Duration limit,
+            Duration patience) {
         Target target = now.target();
         String address = endpoint.shown(target.tls(), target.prefix())
                 + HttpProxies.current()
@@ -177,7 +182,14 @@ public final class ClusterClient {
                         .orElse("");
         try {
             NodeClient node = new NodeClient(
-                    connections.client(), requests, target, now.credentials(), endpoint, limit, request.kind());
+                    connections.client(),
+                    requests,
+                    target,
+                    now.credentials(),
+                    endpoint,
+                    limit,
+                    patience,
+                    request.kind());
             return Reply.answer(request.call().at(node));
         } catch (RawError.Thrown e) {
             return request.errors()

@@ -1,6 +1,8 @@
 package dev.shardwright.elasticsearch.http;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The time limits of calls.
@@ -8,9 +10,17 @@ import java.time.Duration;
  * @param usual the limit for most calls
  * @param slow the limit for calls that wait for other nodes or for a repository; lists of a whole cluster have twice as
  *     long
+ * @param patience until this time, a call that has passed its limit goes on waiting while its node answers another request
  */
-public record Limits(Duration usual, Duration slow) {
+public record Limits(Duration usual, Duration slow, Duration patience) {
     public static final Limits STANDARD = new Limits(Duration.ofSeconds(5), Duration.ofSeconds(30));
+
+    /** Requests for the master wait in the same queue as statistics, while searches and writes work. */
+    public static final Limits PATIENT = new Limits(STANDARD.usual, STANDARD.slow, STANDARD.longest());
+
+    public Limits(Duration usual, Duration slow) {
+        this(usual, slow, Duration.ZERO);
+    }
 
     /** The kind of a call, which determines its limits. */
     public enum Kind {
@@ -41,6 +51,6 @@ public record Limits(Duration usual, Duration slow) {
     }
 
     Duration longest() {
-        return usual.compareTo(of(Kind.TABLE)) > 0 ? usual : of(Kind.TABLE);
+        return Collections.max(List.of(usual, of(Kind.TABLE), patience));
     }
 }

@@ -35,6 +35,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
  * caller continues, and the connection is closed. A socket timeout is not enough, because it starts again with every
  * byte.
  *
+ * @param patience until then, the deadline is extended again and again while the node answers another request
  * @param limits how large an answer may be
  */
 record NodeClient(
@@ -44,6 +45,7 @@ record NodeClient(
         RequestCredentials credentials,
         Endpoint endpoint,
         Duration time,
+        Duration patience,
         Limits.Kind limits) {
 
     /** Reads the body of status 200 while it arrives. */
@@ -69,7 +71,7 @@ record NodeClient(
         running.add(request);
         Thread.ofVirtual().name("elasticsearch-request").start(task);
         try {
-            return task.get(time.toNanos(), TimeUnit.NANOSECONDS);
+            return await(task);
         } catch (ExecutionException e) {
             throw cause(e);
         } catch (TimeoutException e) {
@@ -79,6 +81,34 @@ record NodeClient(
             throw abandoned(task, request);
         } finally {
             running.remove(request);
+        }
+    }
+
+    private <T> T await(FutureTask<T> task) throws ExecutionException, InterruptedException, TimeoutException {
+        long end = System.nanoTime() + patience.toNanos();
+        long wait = time.toNanos();
+        while (true) {
+            try {
+                return task.get(wait, TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if ((end - System.nanoTime() <= 0 || !isAnswering()) && !task.isDone()) {
+                    throw e;
+                }
+                wait = Math.min(time.toNanos(), end - System.nanoTime());
+            }
+        }
+    }
+
+    /** A node answers this without its thread pools, so also while their queues are full. An error is an answer too. */
+    private boolean isAnswering() {
+        try {
+            new NodeClient(http, running, target, credentials, endpoint, time, Duration.ZERO, Limits.Kind.USUAL)
+                    .send("GET", "/", Optional.empty(), InputStream::readAllBytes);
+            return true;
+        } catch (RawError.Thrown e) {
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

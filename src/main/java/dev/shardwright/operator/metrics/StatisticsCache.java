@@ -12,6 +12,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class StatisticsCache {
     private final ExecutorService workers = Executors.newFixedThreadPool(
             AT_ONCE, Thread.ofVirtual().name("statistics").factory());
     private final Map<ResourceID, Numbers> last = new ConcurrentHashMap<>();
-    private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+    private final Map<ResourceID, CompletableFuture<Void>> reads = new HashMap<>();
     private Instant began = Instant.MIN;
 
     /** The numbers of a cluster and of its nodes. */
@@ -51,7 +52,7 @@ final class StatisticsCache {
     /**
      * Creates an empty cache.
      *
-     * @param source reads the statistics of a cluster; blocks for at most a few seconds
+     * @param source reads the statistics of a cluster; blocks for minutes if its master is slow
      * @param timeout how long an answer waits for the clusters
      */
     StatisticsCache(Function<ResourceID, Reply<Statistics>> source, InstantSource clock, Duration timeout) {
@@ -69,16 +70,17 @@ final class StatisticsCache {
         return List.copyOf(last.values());
     }
 
-    /** The running round, or a new one if the last has begun long enough ago. */
+    /** The running reads, and new ones if the last have begun long enough ago. A slow cluster delays no other. */
     private synchronized CompletableFuture<Void> round(Set<ResourceID> clusters) {
         Instant now = clock.instant();
-        if (round.isDone() && !now.isBefore(began.plus(FRESH))) {
+        reads.values().removeIf(CompletableFuture::isDone);
+        if (!now.isBefore(began.plus(FRESH))) {
             began = now;
-            round = CompletableFuture.allOf(clusters.stream()
-                    .map(cluster -> CompletableFuture.runAsync(() -> read(cluster), workers))
-                    .toArray(CompletableFuture[]::new));
+            clusters.stream()
+                    .filter(cluster -> !reads.containsKey(cluster))
+                    .forEach(cluster -> reads.put(cluster, CompletableFuture.runAsync(() -> read(cluster), workers)));
         }
-        return round.copy();
+        return CompletableFuture.allOf(reads.values().toArray(CompletableFuture[]::new));
     }
 
     /** A cluster that does not answer has no numbers. The condition Ready says why. */

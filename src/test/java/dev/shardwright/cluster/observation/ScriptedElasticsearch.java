@@ -81,6 +81,7 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     final List<List<String>> askedForSetups = new ArrayList<>();
     Reply<List<NodeSetup>> setups = Reply.answer(List.of());
     Map<String, String> dynamicSettings = Map.of();
+    Map<String, Long> recoveredAmounts = Map.of();
     boolean closed;
 
     record Request(String name, Instant at) {}
@@ -189,6 +190,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
                         Optional.empty(),
                         Optional.empty(),
                         target));
+    }
+
+    @Override
+    public Reply<Map<String, Long>> recoveredAmounts() {
+        return reply("recoveries", recoveredAmounts);
     }
 
     @Override

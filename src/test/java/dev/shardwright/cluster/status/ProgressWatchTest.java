@@ -5,11 +5,14 @@ import static dev.shardwright.cluster.status.Reports.text;
 import static dev.shardwright.cluster.status.Reports.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.observation.Pace;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +125,27 @@ class ProgressWatchTest extends ReconciledOverTime {
     }
 
     @Test
+    void shardsThatCopyNothingAreAStandstill() {
+        for (Scene scene : List.of(
+                cluster().changed().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1")),
+                cluster().answers(a -> a.health(ClusterHealth.Status.RED).shards("logs/0: ~es-data-1")),
+                drain("logs/0: es-data-2>es-data-0 es-data-1"))) {
+            assertThat(run(20, scene)).startsWith("False");
+            assertThat(run(13, scene.answers(Answer::copiesNothing))).startsWith("False");
+            assertThat(run(2, scene)).startsWith("True ShardsNotAllocated").contains("nothing is copied");
+        }
+    }
+
+    @Test
+    void slowMasterIsNamedAndIsNoOutage() {
+        assertThat(run(60, cluster().answers(a -> a.pace(new Pace(true, Duration.ofMinutes(3))))))
+                .startsWith("False ActionRecommended: the master es-master-")
+                .contains("is slow");
+        assertThat(text(last, "Ready")).startsWith("True");
+        assertThat(run(1, cluster())).startsWith("False NoActionNeeded");
+    }
+
+    @Test
     void metricFollowsTheStatus() {
         Scene recovering = cluster().changed().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"));
         assertThat(isProgressingAfter(1, cluster())).isFalse();
@@ -136,6 +160,9 @@ class ProgressWatchTest extends ReconciledOverTime {
     void recoveryWithoutAChangeIsProgressAndAMissingReplicaIsNot() {
         assertThat(isProgressingAfter(60, cluster().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1"))))
                 .isTrue();
+        assertThat(isProgressingAfter(1, cluster().answers(a -> a.shards("logs/0: es-data-0 ~es-data-1")
+                        .copiesNothing())))
+                .isFalse();
         assertThat(isProgressingAfter(1, cluster().answers(a -> a.shards("logs/0: es-data-0 -"))))
                 .isFalse();
     }

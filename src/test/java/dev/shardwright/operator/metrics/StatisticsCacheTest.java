@@ -85,9 +85,9 @@ class StatisticsCacheTest {
         await().dontCatchUncaughtExceptions().until(() -> cache.of(FLEET).size() == 999 && requests.get() == 1000);
         now = now.plusSeconds(60);
         assertThat(cache.of(FLEET)).as("the cached statistics").hasSize(999);
-        assertThat(requests)
-                .as("no second request to a cluster that has not answered")
-                .hasValue(1000);
+        await("a second request to each cluster that has answered")
+                .dontCatchUncaughtExceptions()
+                .until(() -> requests.get() == 1999);
         released.countDown();
     }
 
