@@ -1,10 +1,12 @@
 package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.elasticsearch.content.StoredSettings;
 import dev.shardwright.elasticsearch.data.DataApi;
+import dev.shardwright.recovery.RecoveryPause;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -20,14 +22,16 @@ import java.util.TreeMap;
  * @param pausesPolicies whether ILM is stopped. Only the recoveries of releases up to fd610463 have it
  */
 record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPolicies) {
+    /** The recoveries of releases up to fd610463 have set this too. */
+    private static final Map.Entry<String, String> OF_EARLIER_RECOVERIES =
+            Map.entry("data_streams.lifecycle.poll_interval", "3650d");
     /** @param isIdle whether it is an ElasticCluster without other data */
     static ClusterTuning of(RestoreRun at, StoredSettings stored, boolean isIdle) {
         Optional<String> temporary = value(stored.temporary(), RecoveryRate.SETTING);
         Optional<String> ofUser = temporary
                 .or(() -> value(stored.persistent(), RecoveryRate.SETTING))
                 .or(() -> at.references().configuredRate(at.restore(), at.place()));
-        Optional<String> wanted = Optional.ofNullable(at.spec().maxBytesPerSec())
-                .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()))
+        Optional<String> wanted = rateIn(at.spec())
                 .or(() -> Optional.of(RecoveryRate.UNLIMITED.text()).filter(any -> isIdle && ofUser.isEmpty()))
                 // Such a value can be that of another Restore, so it could not be set back afterwards.
                 .filter(any -> temporary.isEmpty());
@@ -35,6 +39,33 @@ record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPo
                 wanted.map(text -> Map.of(RecoveryRate.SETTING, text)).orElse(Map.of()),
                 wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()),
                 false);
+    }
+
+    private static Optional<String> rateIn(RestoreSpec spec) {
+        return Optional.ofNullable(spec.maxBytesPerSec())
+                .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()));
+    }
+
+    /** The part that a Restore with this spec can have set. */
+    ClusterTuning onlyOf(RestoreSpec spec) {
+        Map<String, String> own = new TreeMap<>(settings);
+        own.entrySet().removeIf(setting -> !isRateOf(spec, setting));
+        return new ClusterTuning(own, rate, false);
+    }
+
+    /** The part that an attempt of a recovery can have set. */
+    ClusterTuning onlyOfRecovery(RestoreSpec spec) {
+        Map<String, String> own = new TreeMap<>(settings);
+        own.entrySet()
+                .removeIf(setting -> !isRateOf(spec, setting)
+                        && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey())
+                        && !OF_EARLIER_RECOVERIES.equals(setting));
+        return new ClusterTuning(own, rate, pausesPolicies);
+    }
+
+    private static boolean isRateOf(RestoreSpec spec, Map.Entry<String, String> setting) {
+        return setting.getKey().equals(RecoveryRate.SETTING)
+                && rateIn(spec).orElse(RecoveryRate.UNLIMITED.text()).equals(setting.getValue());
     }
 
     ClusterTuning with(Map<String, String> more) {

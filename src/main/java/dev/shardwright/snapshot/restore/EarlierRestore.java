@@ -48,7 +48,8 @@ final class EarlierRestore {
                 record.place(),
                 marks,
                 isHarmless,
-                isMarked ? restoredBefore(cluster, record) : Optional.empty());
+                isMarked ? restoredBefore(cluster, record) : Optional.empty(),
+                MarkedChangesRule.of(spec, record, facts));
         if (RestorePolicy.of(restore).request(restore, record).globalState()
                 && rule.refusal().isEmpty()) {
             requireRoom(marks);
@@ -77,7 +78,13 @@ final class EarlierRestore {
                         RestoreMark.of(restore, marks).content().known();
                 if (mark.isPresent()) {
                     SnapshotLocation marked = place.with(Mark.line(mark.get().snapshot()));
-                    return new RepeatRule(restore, marked, marks, false, Optional.empty())
+                    return new RepeatRule(
+                                    restore,
+                                    marked,
+                                    marks,
+                                    false,
+                                    Optional.empty(),
+                                    MarkedChangesRule.withoutSnapshot(restore.getSpec()))
                             .refusal()
                             .map(new RestoreReport(restore, marked, run.now())::notRepeated);
                 }

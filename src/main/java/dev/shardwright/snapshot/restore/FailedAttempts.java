@@ -64,7 +64,7 @@ record FailedAttempts(RestoreRun at) {
             at.cluster().delete("the legacy templates", why, DataApi::deleteLegacyTemplates);
             new RestoredIndices(at.cluster()).delete(left, why);
         }
-        failed.tuning().ifPresent(tuning -> tuning.undo(at.cluster()));
+        failed.tuning().ifPresent(tuning -> tuning.onlyOfRecovery(at.spec()).undo(at.cluster()));
         new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
     }
 

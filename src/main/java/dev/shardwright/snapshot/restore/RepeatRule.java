@@ -7,10 +7,12 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.verification.Stored;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,13 +23,15 @@ import java.util.Optional;
  * @param marks the marks of the cluster
  * @param isHarmless whether it would only create indices, and none of them exists
  * @param restoredBefore an index that it would overwrite, and that was restored from this snapshot
+ * @param changes what the record in a mark may set back
  */
 record RepeatRule(
         Restore restore,
         RestoreRecord.SnapshotLocation place,
         Map<String, String> marks,
         boolean isHarmless,
-        Optional<String> restoredBefore) {
+        Optional<String> restoredBefore,
+        MarkedChangesRule changes) {
     private static final String AGAIN = ". To restore again, create a Restore with another name";
 
     /**
@@ -108,13 +112,19 @@ record RepeatRule(
         String ran = "a Restore of this name has started to restore snapshot " + Mark.line(mark.snapshot()) + " at "
                 + Timestamps.parse(mark.startedAt()).map(Timestamps::text).orElse("an unknown time");
         if (!Boolean.TRUE.equals(mark.succeeded())) {
+            Optional<MarkedChangesRule.Accepted> left = Optional.ofNullable(mark.record())
+                    .map(record -> changes.accept(record, place.with(Mark.line(mark.snapshot()))));
+            List<String> refused = left.map(MarkedChangesRule.Accepted::refused).orElse(List.of());
             return new Refusal(
                     SnapshotReason.PutBack,
                     ran + (mark.succeeded() == null ? ", and was interrupted" : ", and has failed")
-                            + ". It is not repeated, because the indices may have newer documents: check them" + AGAIN,
-                    // The writer of a mark must not choose an address, or the Secret that is sent there.
-                    Optional.ofNullable(mark.record())
-                            .map(record -> record.at(place.with(Mark.line(mark.snapshot())))));
+                            + ". It is not repeated, because the indices may have newer documents: check them"
+                            + (refused.isEmpty()
+                                    ? ""
+                                    : ". Its mark names changes that this Restore would not make, and they are not set back: "
+                                            + Mark.line(ShortList.of(refused, 5)))
+                            + AGAIN,
+                    left.map(MarkedChangesRule.Accepted::record));
         }
         return isOfSnapshot(mark)
                         || LatestSnapshot.WANTED.equals(restore.getSpec().snapshot())

@@ -81,7 +81,7 @@ record RestoreMark(
 
     /** The mark of this Restore among those of its cluster. */
     static Mark<RestoreMark> of(Restore restore, Map<String, String> marks) {
-        return Mark.named(marks, name(restore), RestoreMark.class).require(RestoreMark::namesSnapshot);
+        return Mark.named(marks, name(restore), RestoreMark.class).require(RestoreMark::isWhole);
     }
 
     static boolean showsSuccess(Restore restore, Map<String, String> marks) {
@@ -91,11 +91,11 @@ record RestoreMark(
     /** The marks of the Restores whose names have this beginning. */
     static Stream<Mark<RestoreMark>> each(Map<String, String> marks, String prefix) {
         return Mark.each(marks, "restore-" + prefix, RestoreMark.class, BoundedJson.Limit.MARK)
-                .map(mark -> mark.require(RestoreMark::namesSnapshot));
+                .map(mark -> mark.require(RestoreMark::isWhole));
     }
 
-    private boolean namesSnapshot() {
-        return snapshot != null;
+    private boolean isWhole() {
+        return snapshot != null && (record == null || record.isWhole());
     }
 
     void write(Restore restore, TargetCluster cluster) {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -78,8 +79,12 @@ record RestoreRecord(
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, others, more);
     }
 
-    RestoreRecord at(SnapshotLocation other) {
-        return new RestoreRecord(other, names, targets, inTheWay, closing, missing, made, marks, more);
+    /** Whether it has all parts that the operator writes. The JSON of a mark can have null in any place. */
+    boolean isWhole() {
+        return targets.values().stream().allMatch(Objects::nonNull)
+                && (made == null || made.values().stream().allMatch(index -> index != null && index.is() != null))
+                && coverage().keptSettings().values().stream().allMatch(Objects::nonNull)
+                && tuning().stream().allMatch(tuning -> tuning.settings() != null);
     }
 
     Coverage coverage() {
@@ -185,11 +190,16 @@ record RestoreRecord(
     SettingsChange undo() {
         Map<String, Identity> opening = new TreeMap<>();
         closing.forEach(name -> opening.put(name, inTheWay.get(name)));
+        return new SettingsChange(withSettingsToSetBack(), opening, SettingsChange.Scope.All);
+    }
+
+    /** The new indices, each with the settings that it has after the restore. */
+    Map<String, RestoredIndex> withSettingsToSetBack() {
         Map<String, RestoredIndex> wanted = new TreeMap<>(Copies.of(made));
         coverage()
                 .keptSettings()
                 .forEach((name, kept) -> wanted.computeIfPresent(name, (same, index) -> index.with(kept)));
-        return new SettingsChange(wanted, opening, SettingsChange.Scope.All);
+        return wanted;
     }
 
     /**

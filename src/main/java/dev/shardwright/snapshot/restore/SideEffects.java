@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** What a restore of single indices means for their data streams and lifecycle policies. No count shows this. */
 record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, List<IndexDetails> overwritten) {
     /** Without this setting, ILM fails for an index that has rolled over since the snapshot. */
-    private static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
+    static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
 
     /** With the value of the snapshot, no index of a time series would accept the timestamps since then. */
     static final String END_TIME = "index.time_series.end_time";
