@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.migration;
 
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.ShortList;
@@ -39,7 +40,29 @@ record EarlierMigration(
                 && references.service(migration).isEmpty()) {
             traffic.pointingTo(migration.getSpec().target(), Optional.empty()).ifPresent(references::apply);
         }
-        return mark.map(report()::succeededBefore);
+        if (mark.isEmpty()) {
+            return Optional.empty();
+        }
+        MarkedIndicesRule.Accepted own;
+        try {
+            own = ownPart(mark.get());
+        } catch (WaitingException e) {
+            own = MarkedIndicesRule.byNames(migration.getSpec()).accept(mark.get());
+        }
+        return Optional.of(report().succeededBefore(own));
+    }
+
+    /** The source is asked unless the spec names all that the mark has. */
+    private MarkedIndicesRule.Accepted ownPart(MigrationMark mark) {
+        MigrationSpec spec = run.resource().getSpec();
+        MarkedIndicesRule.Accepted named = MarkedIndicesRule.byNames(spec).accept(mark);
+        if (named.refused().isEmpty() && mark.policies().isEmpty()) {
+            return named;
+        }
+        SourceIndices source = clusters.sourceIndices(spec.indices());
+        return MarkedIndicesRule.bySource(
+                        spec, source, new TargetPolicies(run.resource(), references, clusters).pending(source))
+                .accept(mark);
     }
 
     private Optional<MigrationStatus> unfinished() {
@@ -61,7 +84,7 @@ record EarlierMigration(
         boolean usesTarget =
                 new TrafficSwitch(migration).pointsTo(migration.getSpec().target(), references.service(migration));
         if (mark.get().state() == MigrationMark.State.Blocked && !usesTarget) {
-            return Optional.of(report().interrupted(mark.get()));
+            return Optional.of(report().interrupted(ownPart(mark.get())));
         }
         return Optional.of(
                 report().putBack("a Migration of this name has started to switch the application to the target at "

@@ -210,11 +210,12 @@ final class MigrationReport {
     // ---- a Migration that was created again
 
     /** The result of the earlier resource. A switch can still be rolled back. */
-    MigrationStatus succeededBefore(MigrationMark mark) {
+    MigrationStatus succeededBefore(MarkedIndicesRule.Accepted accepted) {
+        MigrationMark mark = accepted.mark();
         boolean isSwitched = migration.getSpec().cutover() != null;
         SnapshotReason reason = isSwitched ? SnapshotReason.Switched : SnapshotReason.AlreadyRestored;
-        String message =
-                "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
+        String message = "a Migration of this name has succeeded at " + mark.at()
+                + ". Nothing was copied or blocked now" + accepted.remark();
         MigrationStatusBuilder done = recalled(mark)
                 .switchedAt(isSwitched ? mark.at() : null)
                 .pendingPolicies(mark.policies())
@@ -227,14 +228,14 @@ final class MigrationReport {
     }
 
     /** The earlier resource has blocked writes and has not switched the application. They are being allowed again. */
-    MigrationStatus interrupted(MigrationMark mark) {
+    MigrationStatus interrupted(MarkedIndicesRule.Accepted accepted) {
         return succeeded(
-                recalled(mark).phase(Phase.RollingBack),
+                recalled(accepted.mark()).phase(Phase.RollingBack),
                 "False",
                 SnapshotReason.PutBack,
                 "a Migration of this name was interrupted before the switch, while it blocked writes. The source has the"
                         + " documents, and the block is removed. To migrate, delete the copied indices on the target, and"
-                        + " create a Migration with another name");
+                        + " create a Migration with another name" + accepted.remark());
     }
 
     /** The status of a Migration that was put back, if it is not safe to continue or to set anything back. */

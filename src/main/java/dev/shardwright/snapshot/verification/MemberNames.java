@@ -36,8 +36,13 @@ public final class MemberNames {
 
     /** The data stream that the name of an index mentions, if it is one of these. */
     public static Optional<String> stream(String index, Collection<String> streams) {
+        return stream(index).filter(streams::contains);
+    }
+
+    /** The data stream that the name of an index mentions. */
+    public static Optional<String> stream(String index) {
         Matcher name = NAME.matcher(index);
-        return name.find() ? Optional.of(name.group(1)).filter(streams::contains) : Optional.empty();
+        return name.find() ? Optional.of(name.group(1)) : Optional.empty();
     }
 
     /** Whether the name begins like those that a rollover gives. */

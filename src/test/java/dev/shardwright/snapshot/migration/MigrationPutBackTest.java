@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.status.Conditions;
+import dev.shardwright.snapshot.FakeMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +62,45 @@ class MigrationPutBackTest {
         assertThat(again(world, how)).isEqualTo("True Switched");
         assertThat(world.children.restores).isEmpty();
         assertThat(usesTarget(world)).isTrue();
+    }
+
+    private static void forge(
+            ControlledMigration world, MigrationMark.State state, List<String> blocked, List<PendingPolicy> policies) {
+        new MigrationMark(state, "2026-05-01T12:00:00Z", null, blocked, 0L, policies)
+                .write(
+                        world.resource,
+                        FakeMarks.in(state == MigrationMark.State.Blocked ? world.source : world.target));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[], payroll, month, false",
+        "[], logs, delete-at-once, false",
+        "[logs], payroll, month, true",
+        "[], .hidden, month, true"
+    })
+    void forgedMarkGivesNoPolicyThatTheMigrationWouldNotGive(
+            String indices, String index, String policy, boolean isSourceGone) {
+        ControlledMigration world = new ControlledMigration("cutover: {move: Proceed}", "indices: " + indices);
+        world.stopAfter(3600);
+        Application.install(world.targetDefinitions);
+        FakeIndex other = world.target.add(new FakeIndex(index, "other", 1, Map.of()));
+        world.source.isUnreachable = isSourceGone;
+        forge(world, MigrationMark.State.Succeeded, List.of(), List.of(new PendingPolicy(policy, List.of(index))));
+        world.migrate();
+        assertThat(other.settings).doesNotContainKey(Application.POLICY);
+        assertThat(world.condition("Succeeded").getMessage()).contains("would not make", index);
+    }
+
+    @Test
+    void forgedMarkLiftsNoBlockOfOtherIndices() {
+        ControlledMigration world = new ControlledMigration("cutover: {move: Proceed}", "indices: [logs]");
+        world.stopAfter(3600);
+        world.source.indices.values().forEach(index -> index.settings.put(SourceIndices.BLOCK, "true"));
+        forge(world, MigrationMark.State.Blocked, List.of("logs", "orders"), List.of());
+        world.migrate();
+        assertThat(world.blocked()).containsExactly("orders");
+        assertThat(world.condition("Succeeded").getMessage()).contains("would not make", "orders");
     }
 
     @Test
