@@ -71,8 +71,10 @@ final class RecordStore {
         if (isFirstAfterRecovery) {
             own = new RestoredRecordRule(content, own, predecessors).continued(existingIndices(content), others);
         }
+        // Each client that may write templates can add a setting to the record, and it would then be reset.
+        boolean isManaged = content.getSpec().clusterRef() != null;
         return new OwnerRule(
-                withStatus(own, content.getStatus()),
+                withStatus(own.without(id -> SpecRule.isForbiddenSetting(id, isManaged)), content.getStatus()),
                 others,
                 predecessors.stream().map(ContentRecord::owner).toList(),
                 content.getSpec().existing());

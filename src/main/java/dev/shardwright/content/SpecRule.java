@@ -50,6 +50,12 @@ final class SpecRule {
                 .or(() -> reserved(id, isManaged).map(why -> new ObjectFinding(id, ContentReason.Reserved, why)));
     }
 
+    /** Whether it is a cluster setting that no spec can have, whatever its value. */
+    static boolean isForbiddenSetting(ObjectId id, boolean isManaged) {
+        return id.section() == Section.Settings
+                && invalidName(id).or(() -> reserved(id, isManaged)).isPresent();
+    }
+
     private static Optional<String> invalidName(ObjectId id) {
         if (id.section() == Section.Indices) {
             return invalidIndexName("the name", id.name());

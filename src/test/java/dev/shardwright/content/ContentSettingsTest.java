@@ -3,6 +3,7 @@ package dev.shardwright.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,21 @@ class ContentSettingsTest {
             }
         }
         assertThat(world.edit("clusterSettings: {c: 2}").settle()).containsExactly("settings {a.b=null}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster.*", "*", "cluster.routing.allocation.enable", "cluster.blocks.read_only"})
+    void aForgedRecordResetsNoSettingThatNoSpecCanHave(String name) {
+        ContentWorld world = new ContentWorld(TWO);
+        world.settle();
+        world.content.persistent.put(name, TextNode.valueOf("true"));
+        ContentRecord forged = ContentRecord.in(world.cluster.marks)
+                .getFirst()
+                .including(List.of(Section.Settings.named(name)), ContentRecord.Entry.APPLIED);
+        world.cluster.marks.put(ContentRecord.markName(forged.owner()), forged.text());
+        world.comeBack();
+        assertThat(world.settle()).isEmpty();
+        assertThat(world.content.persistent).containsKey(name);
     }
 
     @Test
