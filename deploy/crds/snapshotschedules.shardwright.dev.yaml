@@ -126,8 +126,10 @@ spec:
                         \ its volumes. Only for repositories with clusterRef: version,\
                         \ image, config, pod template and secure settings are copied\
                         \ from that cluster, and the pods use its service account.\
-                        \ The drill ends if its repository is not ready after an hour.\
-                        \ The operator needs an additional permission: deploy/drill-clusters."
+                        \ It admits only the operator, and has none of the logins\
+                        \ of that cluster. The drill ends if its repository is not\
+                        \ ready after an hour. The operator needs an additional permission:\
+                        \ deploy/drill-clusters."
                       properties:
                         replicas:
                           default: 1

@@ -225,7 +225,8 @@ public record ElasticClusterSpec(
 
     /**
      * The spec of a temporary cluster with this pool. It has everything that indices of this cluster may need: version,
-     * image, plugins, configuration and keystore.
+     * image, plugins, configuration and keystore. Of the ways to reach this cluster, it has only the demand for a client
+     * certificate.
      */
     public ElasticClusterSpec temporary(NodePool pool) {
         return ElasticClusterSpecBuilder.builder()
@@ -240,7 +241,7 @@ public record ElasticClusterSpec(
                 .paused(false)
                 .hibernate(false)
                 .volumeRetention(VolumeRetention.Delete)
-                .networkPolicy(networkPolicy)
+                .http(new Http(new HttpTls(null, null, null, http.tls().clientAuthentication(), null, null), null))
                 .metadata(metadata)
                 .build();
     }

@@ -100,7 +100,8 @@ final class ClusterWiring implements AutoCloseable {
                 new KubernetesActions(api, caches, deletions),
                 new ClaimCheck(api, caches),
                 monitor,
-                settings.containerRegistry());
+                settings.containerRegistry(),
+                settings.leaseNamespace());
         backups = new ClusterBackups(
                 api,
                 references::recoveries,

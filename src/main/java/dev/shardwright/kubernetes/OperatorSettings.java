@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * The settings of one installation of the operator. application.properties has their names and defaults.
  *
- * @param leaseNamespace where the lease for the leader election is
+ * @param leaseNamespace where the operator's pods and the lease for the leader election are
  * @param identity the name under which this process holds the lease
  * @param reloadSecureSettings whether the operator may run commands in pods, so that running nodes reload changed secure
  *     settings

@@ -4,16 +4,20 @@ import static dev.shardwright.e2e.backup.MinioBackups.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.ProvenRecovery;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.kubernetes.status.Conditions;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -68,12 +72,72 @@ class RecoveryDrillTest {
         assertThat(backups.schedule().lastProvenRecovery()).isEqualTo(proof);
     }
 
-    /** Runs one drill, and waits until what it has created is gone. */
+    @Test
+    @DisplayName("the cluster of a drill admits only the operator, whoever may use the original")
+    void admitsOnlyTheOperator(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        backups = MinioBackups.in(namespaces.open("closed-drill"));
+        resources = backups.resources();
+        new Permissions(operator, backups.namespace()).grant("drill-clusters");
+        backups.schedule("");
+        backups.run();
+        var before = backups.cluster().incarnations();
+        backups.namespace()
+                .apply(MinioBackups.manifest()
+                        .put("/networkPolicy", "{disabled: true}")
+                        .put("/http/tls/clientAuthentication", "Required")
+                        .put("/config/xpack.security.authc.anonymous.roles", "viewer")
+                        .put("/config/xpack.security.authc.realms.pki.clients.order", "5"));
+        backups.await("the restart", () -> !backups.cluster().incarnations().equals(before));
+        backups.cluster().awaitSettled(Cluster.FORMATION);
+
+        Restore passed = drill(() -> {
+            backups.await("the temporary cluster", () -> temporary().isPresent());
+            ElasticCluster copy = temporary().orElseThrow();
+            String name = copy.getMetadata().getName();
+            backups.await(
+                    "its node", () -> backups.namespace().pod(name + "-drill-0").isPresent());
+            assertThat(copy.getSpec().http().tls().clientAuthentication()).isEqualTo(ClientAuthentication.Required);
+            assertThat(backups.namespace()
+                            .pod(name + "-drill-0")
+                            .orElseThrow()
+                            .getMetadata()
+                            .getAnnotations()
+                            .values())
+                    .anyMatch(file -> file.contains("realms.pki.clients.enabled"))
+                    .noneMatch(file -> file.contains("authc.anonymous"));
+            NetworkPolicy policy = backups.namespace()
+                    .client()
+                    .network()
+                    .v1()
+                    .networkPolicies()
+                    .inNamespace(backups.namespace().name())
+                    .withName(name + "-nodes")
+                    .require();
+            assertThat(policy.getSpec().getIngress().getFirst().getFrom()).hasSize(2);
+        });
+        assertThat(Conditions.isTrue(passed, "Succeeded"))
+                .as("%s", passed.getStatus())
+                .isTrue();
+    }
+
+    private Optional<ElasticCluster> temporary() {
+        return resources.all(ElasticCluster.class).stream()
+                .filter(cluster -> cluster.getMetadata().getName().endsWith("-drill"))
+                .findFirst();
+    }
+
     private Restore drill() {
+        return drill(() -> {});
+    }
+
+    /** Runs one drill, and waits until what it has created is gone. */
+    private Restore drill(Runnable meanwhile) {
         schedule("* * * * *");
         backups.await("a drill", () -> running().isPresent());
         String name = running().orElseThrow().getMetadata().getName();
         schedule("0 0 29 2 *");
+        meanwhile.run();
         resources.awaitByWatch(Restore.class, name, Restore::hasFinished, SOON.multipliedBy(2));
         backups.await(
                 "the clean-up",

@@ -6,10 +6,12 @@ import dev.shardwright.cluster.resources.ChildObject;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.DisruptionBudgets;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
+import dev.shardwright.cluster.resources.DrillNetworkPolicy;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.apply.DesiredObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,15 @@ final class ClusterObjects {
     <T extends HasMetadata> DesiredObject<T> of(ChildObject<T> child) {
         return new DesiredObject<>(child.kind(), origin.namespace(), child.nameFor(cluster), origin, () -> child.make()
                 .apply(cluster));
+    }
+
+    DesiredObject<NetworkPolicy> policyOfDrill(String operatorNamespace) {
+        return new DesiredObject<>(
+                NetworkPolicy.class,
+                origin.namespace(),
+                Names.networkPolicy(origin.name()),
+                List.of(origin, operatorNamespace),
+                () -> DrillNetworkPolicy.of(cluster, operatorNamespace));
     }
 
     DesiredObject<ConfigMap> bootstrap(List<String> offer) {

@@ -11,6 +11,7 @@ import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.nodes.PoolTarget;
 import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
+import dev.shardwright.cluster.resources.DrillNetworkPolicy;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.users.Accounts;
@@ -22,6 +23,7 @@ import dev.shardwright.kubernetes.apply.DesiredObject;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,7 @@ public final class PlanExecutor {
     private final ClaimCheck claimCheck;
     private final ElasticsearchSteps elasticsearch;
     private final String registry;
+    private final String operatorNamespace;
 
     /**
      * Creates an executor. {@code applier} applies objects, {@code actions} does the other steps, {@code claimCheck} is
@@ -49,6 +52,18 @@ public final class PlanExecutor {
             ClaimCheck claimCheck,
             ElasticsearchSteps elasticsearch,
             String registry) {
+        this(applier, actions, claimCheck, elasticsearch, registry, "default");
+    }
+
+    /** Creates an executor for an operator whose pods are in this namespace. */
+    public PlanExecutor(
+            Applier applier,
+            KubernetesActions actions,
+            ClaimCheck claimCheck,
+            ElasticsearchSteps elasticsearch,
+            String registry,
+            String operatorNamespace) {
+        this.operatorNamespace = operatorNamespace;
         this.applier = applier;
         this.actions = actions;
         this.budgets = new BudgetWriter(applier, actions);
@@ -220,6 +235,10 @@ public final class PlanExecutor {
         followSpec(failures, cluster, Writer.BeforePods);
         secrets(failures, cluster, credentials, keepsKeystore(cluster, plan, credentials));
         ClusterObjects objects = new ClusterObjects(cluster);
+        if (DrillNetworkPolicy.isFor(cluster)) {
+            // Without it, no node of a drill starts.
+            apply(failures, cluster, objects.policyOfDrill(operatorNamespace));
+        }
         if (!plan.bootstrap().offer().isEmpty() && failures.isEmpty()) {
             apply(failures, cluster, objects.bootstrap(plan.bootstrap().offer()));
         }
@@ -254,13 +273,16 @@ public final class PlanExecutor {
     }
 
     private void followSpec(List<ApplyFailure> failures, ElasticCluster cluster, Writer writer) {
-        ChildObjects.writtenBy(writer).forEach(child -> {
-            if (child.wanted().test(cluster.getSpec())) {
-                apply(failures, cluster, new ClusterObjects(cluster).of(child));
-            } else {
-                failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
-            }
-        });
+        boolean hasOwnPolicy = DrillNetworkPolicy.isFor(cluster);
+        ChildObjects.writtenBy(writer)
+                .filter(child -> !hasOwnPolicy || child.kind() != NetworkPolicy.class)
+                .forEach(child -> {
+                    if (child.wanted().test(cluster.getSpec())) {
+                        apply(failures, cluster, new ClusterObjects(cluster).of(child));
+                    } else {
+                        failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
+                    }
+                });
     }
 
     private void apply(List<ApplyFailure> failures, ElasticCluster cluster, DesiredObject<?> wanted) {

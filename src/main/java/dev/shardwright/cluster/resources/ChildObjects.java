@@ -72,7 +72,8 @@ public final class ChildObjects {
                     Writer.AfterPods,
                     NetworkPolicy.class,
                     Names.networkPolicy(CLUSTER),
-                    "Only nodes of this cluster reach its transport port. Absent if `networkPolicy.disabled` is true",
+                    "Only nodes of this cluster reach its transport port. Absent if `networkPolicy.disabled` is true."
+                            + " That of [a drill](security.md#the-temporary-cluster-of-a-drill) is stricter",
                     spec -> !spec.networkPolicy().disabled(),
                     NodeNetworkPolicy::of),
             planned(

@@ -134,15 +134,21 @@ public final class EnvironmentSettings {
         if (none) {
             return List.of();
         }
-        boolean ignored = Optional.ofNullable(template.getMetadata().getAnnotations())
-                .flatMap(annotations -> ElasticVersion.parse(annotations.getOrDefault(Labels.VERSION, "")))
-                .filter(version -> !version.atLeast(8, 1))
-                .isPresent();
+        String version = Optional.ofNullable(template.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(Labels.VERSION))
+                .orElse("");
         return BOOTSTRAP_SETTINGS.entrySet().stream()
-                .flatMap(e -> Stream.of(e.getKey(), variable(e.getKey()))
-                        .map(name -> new EnvVar(name, ignored ? null : e.getValue(), null)))
+                .flatMap(e -> overriding(e.getKey(), e.getValue(), version))
                 .sorted(Comparator.comparing(EnvVar::getName))
                 .toList();
+    }
+
+    /** The variables that replace those of envFrom for a setting. Before 8.1 they are empty, and so have no effect. */
+    public static Stream<EnvVar> overriding(String setting, String value, String version) {
+        boolean ignored = ElasticVersion.parse(version)
+                .filter(known -> !known.atLeast(8, 1))
+                .isPresent();
+        return Stream.of(setting, variable(setting)).map(name -> new EnvVar(name, ignored ? null : value, null));
     }
 
     private static Stream<Container> elasticsearch(PodTemplateSpec template) {

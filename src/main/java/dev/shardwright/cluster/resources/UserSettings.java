@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param mayHaveMore whether envFrom can add settings, which only the pod knows
  */
 public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
+    private static final String COMMAND_LINE = "the command line in ";
     private static final Pattern ASSIGNMENT = Pattern.compile("(?<![\\w.-])(?:--?E)?([A-Za-z_][\\w.-]*)=([\\w-]*)");
 
     /**
@@ -38,6 +39,10 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
             // Elasticsearch treats force.x as x.
             name = name.replaceFirst("^force[.]", "");
             isLiteral &= !text.isEmpty() && !text.contains("${") && !text.contains("$(");
+        }
+
+        public boolean isOnCommandLine() {
+            return place.startsWith(COMMAND_LINE);
         }
     }
 
@@ -65,7 +70,7 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
                                 name,
                                 found.group(2),
                                 part.startsWith("-E") && part.equals(found.group()),
-                                "the command line in " + field + ".podTemplate")))));
+                                COMMAND_LINE + field + ".podTemplate")))));
         return new UserSettings(
                 List.copyOf(entries),
                 container.stream().flatMap(c -> each(c.getEnvFrom())).findAny().isPresent());

@@ -8,6 +8,7 @@ import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.snapshot.Drill.ThrowAwayCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.CopiedLogins;
 import dev.shardwright.cluster.SameStorageAccess;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
@@ -149,11 +150,25 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                     "spec.drill.throwAwayCluster needs a repository with clusterRef, because the temporary cluster"
                             + " gets the same configuration: use scratchIndices");
         }
-        return view.cluster().isEmpty()
-                ? Optional.of("the ElasticCluster of the repository does not exist: the temporary cluster needs its"
-                        + " configuration")
-                : requestAboveLimit(
-                        view.schedule().getSpec().drill().throwAwayCluster().resources());
+        if (view.cluster().isEmpty()) {
+            return Optional.of("the ElasticCluster of the repository does not exist: the temporary cluster needs its"
+                    + " configuration");
+        }
+        Optional<String> login =
+                cluster(view).isEmpty() ? copiedLogin(view.cluster().get()) : Optional.empty();
+        return login.or(() -> requestAboveLimit(
+                view.schedule().getSpec().drill().throwAwayCluster().resources()));
+    }
+
+    private static Optional<String> copiedLogin(ElasticCluster original) {
+        return dataPool(original.getSpec()).flatMap(pool -> CopiedLogins.onCommandLine(original, pool)
+                .map(setting -> "the command line in spec.nodePools[" + pool.name() + "].podTemplate of "
+                        + Names.withKind(original) + " sets " + setting
+                        + ", which would open the temporary cluster to its clients. Move it to config"));
+    }
+
+    private static Optional<NodePool> dataPool(ElasticClusterSpec spec) {
+        return spec.nodePools().stream().filter(NodePool::holdsShards).findFirst();
     }
 
     /** The API server accepts such a cluster, but none of its pods could be created. */
@@ -199,6 +214,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
                 view.schedule().getSpec().drill().throwAwayCluster(),
                 view.cluster().orElseThrow(),
                 TemporaryRepository.of(view).otherAzureClients()));
+        cluster.setSpec(CopiedLogins.removedFrom(cluster));
         RecoveryDrillRule.of(view).flatMap(RecoveryDrillRule::restoreFrom).ifPresent(from -> {
             cluster.getMetadata().getAnnotations().put(Labels.ISOLATED, "true");
             cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
@@ -210,8 +226,7 @@ record TemporaryCluster(boolean isOpen, Optional<Change> change) {
 
     private static ElasticClusterSpec spec(ThrowAwayCluster wanted, ElasticCluster original, Set<String> otherClients) {
         ElasticClusterSpec model = original.getSpec();
-        Optional<NodePool> data =
-                model.nodePools().stream().filter(NodePool::holdsShards).findFirst();
+        Optional<NodePool> data = dataPool(model);
         NodePool pool = NodePoolBuilder.builder()
                 .name(POOL)
                 .replicas(wanted.replicas())

@@ -3,6 +3,8 @@ package dev.shardwright.cluster.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.api.NetworkPolicySpec;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.Observation;
@@ -19,20 +21,32 @@ import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.cache.Children;
 import dev.shardwright.kubernetes.errors.ApplyFailure;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cache can change between the observation and the writes of one reconcile. */
 class PlanExecutorTest {
+    private final List<NetworkPolicy> policies = new ArrayList<>();
     private final Scene scene = Scene.running("master 3 master", "data 2 data");
     private final Map<String, Secret> secrets = new HashMap<>();
     private StatefulSet live = Scene.running("master 3 master", "data 5 data")
@@ -84,6 +98,52 @@ class PlanExecutorTest {
         assertThat(live.getSpec().getTemplate()).isEqualTo(before);
     }
 
+    /** The temporary cluster of an earlier release can have a disabled policy. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clusterOfADrillAdmitsOnlyItsNodesAndTheOperator(boolean isDisabled) throws IOException {
+        Deployment operator =
+                Serialization.unmarshal(Files.readString(Path.of("deploy/base/deployment.yaml")), Deployment.class);
+        List<NetworkPolicyIngressRule> rules = ingress("SnapshotSchedule", isDisabled);
+        assertThat(rules).hasSize(2);
+        assertThat(rules.getFirst().getFrom())
+                .satisfiesExactly(
+                        nodes -> {
+                            assertThat(nodes.getNamespaceSelector()).isNull();
+                            assertThat(nodes.getPodSelector().getMatchLabels()).isEqualTo(Labels.selector("es"));
+                        },
+                        own -> {
+                            assertThat(own.getNamespaceSelector().getMatchLabels())
+                                    .isEqualTo(Map.of("kubernetes.io/metadata.name", "operators"));
+                            assertThat(own.getPodSelector())
+                                    .isEqualTo(operator.getSpec().getSelector());
+                        });
+        assertThat(rules.getLast().getPorts())
+                .extracting(port -> port.getPort().getIntVal())
+                .containsExactly(9399);
+    }
+
+    @Test
+    void clusterOfAnotherOwnerStaysOpenToClients() {
+        assertThat(ingress("Migration", false).getLast().getPorts())
+                .anyMatch(port -> port.getPort().getIntVal() == 9200);
+    }
+
+    private List<NetworkPolicyIngressRule> ingress(String kindOfOwner, boolean isDisabled) {
+        ElasticCluster cluster = scene.wanted();
+        cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
+                .networkPolicy(new NetworkPolicySpec(isDisabled))
+                .build());
+        cluster.getMetadata()
+                .setOwnerReferences(List.of(new OwnerReferenceBuilder()
+                        .withApiVersion("shardwright.dev/v1alpha1")
+                        .withKind(kindOfOwner)
+                        .build()));
+        executor().act(cluster, scene.observe(), scene.plan(), Fixtures.noCredentials());
+        assertThat(policies).hasSize(1);
+        return policies.getFirst().getSpec().getIngress();
+    }
+
     private void suspend(String node) {
         ElasticCluster cluster = scene.wanted();
         cluster.getMetadata().setAnnotations(Map.of(Labels.SUSPEND, node));
@@ -121,14 +181,17 @@ class PlanExecutorTest {
                 new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
                 new ClaimCheck(kubernetes, kubernetes),
                 (cluster, steps) -> {},
-                "registry.example");
+                "registry.example",
+                "operators");
     }
 
     /** An API server and a cache that store only Secrets and the StatefulSet of the pool data. */
     private final class Kubernetes extends NoKubernetes implements Children {
         @Override
         public <T extends HasMetadata> T apply(T object) {
-            if (object instanceof Secret secret) {
+            if (object instanceof NetworkPolicy policy) {
+                policies.add(policy);
+            } else if (object instanceof Secret secret) {
                 if (secret.getMetadata().getResourceVersion() != null
                         && read(secret).isPresent()) {
                     throw new KubernetesClientException("the object has been modified", 409, null);
