@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Ready = this node knows a master. For versions without a reliable readiness port.
+# The argument is the number of seconds by which a podTemplate has raised timeoutSeconds.
 set -euo pipefail
 scheme=$(cat /mnt/shardwright/revision/scheme)
 options=(--config /mnt/shardwright/probe-user/curl)
@@ -17,7 +18,7 @@ case $status in
   0) [[ $answer == *'"master_node":"'* ]] ;;
   # The time is up. That request shares a few threads with statistics. A node that is only busy answers this one.
   28)
-    answer=$(get 2 '/?filter_path=cluster_uuid')
+    answer=$(get $((2 + ${1:-0})) '/?filter_path=cluster_uuid')
     [[ $answer != *'"_na_"'* ]]
     ;;
   *) exit "$status" ;;

@@ -58,7 +58,7 @@ public record Revision(String hash, PodTemplateSpec template) {
         if (OperatorUsers.isNeeded(cluster, pool)) {
             template = OperatorUsers.addTo(template);
         }
-        template = LinkerdPorts.addTo(template, cluster);
+        template = ReadinessProbe.fitToTimeout(LinkerdPorts.addTo(template, cluster));
         return StopHook.addTo(WebIdentityPod.leaveRoleToWebhook(template));
     }
 

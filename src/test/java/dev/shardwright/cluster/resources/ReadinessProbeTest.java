@@ -83,6 +83,52 @@ class ReadinessProbeTest {
                 .isLessThan(30);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 4", "7, 4", "8, 5", "60, 57"})
+    void commandWaitsAlmostAsLongAsTheKubelet(int timeout, int waits) {
+        RenderedPod pod = withTimeout("9.5.3", timeout);
+
+        assertThat(pod.elasticsearch()
+                        .getReadinessProbe()
+                        .getExec()
+                        .getCommand()
+                        .getLast())
+                .contains("read -r -t " + waits + " -u");
+        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
+        assertThat(ReadinessProbe.needsPort(pod.template().getSpec())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4 2", "7, 4 2", "8, 4 3", "60, 4 55"})
+    void scriptWaitsAlmostAsLongAsTheKubelet(int timeout, String waits, @TempDir Path root)
+            throws IOException, InterruptedException {
+        RenderedPod pod = withTimeout("8.15.0", timeout);
+        ScriptInFolder probe = new ScriptInFolder(root, "ready.sh");
+        probe.write("mnt/shardwright/revision/scheme", "https");
+        probe.command("curl", "while [ \"$1\" != --max-time ]; do shift; done; printf '%s ' \"$2\" >&2; exit 28");
+
+        probe.run(pod.elasticsearch().getReadinessProbe().getExec().getCommand().stream()
+                .skip(2)
+                .toArray(String[]::new));
+
+        assertThat(probe.output().strip()).isEqualTo(waits);
+        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
+    }
+
+    @Test
+    void commandOfAUserIsNotChanged() {
+        RenderedPod pod = RenderedPod.of(
+                "9.5.3", RenderedPod.container("readinessProbe: {timeoutSeconds: 60, exec: {command: [own]}}"));
+
+        assertThat(pod.elasticsearch().getReadinessProbe().getExec().getCommand())
+                .containsExactly("own");
+        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isFalse();
+    }
+
+    private static RenderedPod withTimeout(String version, int seconds) {
+        return RenderedPod.of(version, RenderedPod.container("readinessProbe: {timeoutSeconds: " + seconds + "}"));
+    }
+
     @Test
     void commandSucceedsOnlyIfTheProcessClosesTheConnection() throws IOException, InterruptedException {
         try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
