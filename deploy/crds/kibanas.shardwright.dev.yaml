@@ -431,9 +431,11 @@ spec:
                     - secretName
                 snapshotBeforeUpgrade:
                   description: "true (default): if the cluster has a SnapshotRepository\
-                    \ that is not read-only, a Snapshot stores the saved objects before\
-                    \ each upgrade of Kibana, which cannot be undone otherwise. false:\
-                    \ Kibana is upgraded without a Snapshot."
+                    \ that is not read-only, Kibana is upgraded only after a Snapshot\
+                    \ has stored the saved objects, because nothing else can undo\
+                    \ the upgrade. It goes to the repository of the cluster's restoreFrom,\
+                    \ or of an active SnapshotSchedule that saves the feature state\
+                    \ kibana. false: Kibana is upgraded without a Snapshot."
                   type: boolean
                 userSecretSuffix:
                   description: "With clusterRef, the operator stores the user of Kibana\

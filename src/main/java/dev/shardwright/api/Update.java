@@ -63,8 +63,8 @@ public record Update(
         TrialPolicy trial,
 
         @JsonPropertyDescription("Whether a Snapshot of the whole cluster is taken before the first node gets a new"
-                + " version, which cannot be undone. Not set: it is taken if the cluster has a writable"
-                + " SnapshotRepository that is ready. If that is not possible, the operator warns and upgrades without"
+                + " version, which cannot be undone. It goes only to the repository of restoreFrom, or of an active"
+                + " SnapshotSchedule that excludes nothing. Not set: if that is not possible, the operator warns and upgrades without"
                 + " it. true: no node gets the new version without it. false: none is taken. The Snapshot stays until"
                 + " you delete it.")
         Boolean snapshotBeforeUpgrade,

@@ -8,10 +8,14 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.security.RepositoryKeys;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.cache.InformerConfigurations;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
 
 /** The resources of other kinds that name a cluster, and that change its pods or its credentials. */
 final class ClusterReferences {
+    private final KubernetesClient client;
     private final ClusterResources<SnapshotRepository> repositories;
     private final ClusterResources<Kibana> kibanas;
     private final ClusterResources<IndexLifecycle> lifecycles;
@@ -31,7 +36,8 @@ final class ClusterReferences {
     private final InformerEventSource<Snapshot, ElasticCluster> upgradeSnapshots;
 
     /** Creates the caches; the framework starts them. */
-    ClusterReferences(EventSourceContext<ElasticCluster> context) {
+    ClusterReferences(EventSourceContext<ElasticCluster> context, KubernetesClient client) {
+        this.client = client;
         repositories = new ClusterResources<>(SnapshotRepository.class, context);
         kibanas = new ClusterResources<>(Kibana.class, context);
         lifecycles = new ClusterResources<>(IndexLifecycle.class, context);
@@ -73,8 +79,29 @@ final class ClusterReferences {
         return ClusterResources.ranked(repositories.of(cluster));
     }
 
+    /** A Snapshot without the label is not in the cache, but it can have the name of the one that is being created. */
     List<Snapshot> upgradeSnapshots(ElasticCluster cluster) {
-        return ClusterResources.ranked(upgradeSnapshots.getSecondaryResources(cluster));
+        if (!UpgradeSnapshots.isBeingCreated(cluster)) {
+            return ClusterResources.ranked(upgradeSnapshots.getSecondaryResources(cluster));
+        }
+        String prefix = UpgradeSnapshots.prefix(cluster.getMetadata().getName());
+        List<Snapshot> all = list(Snapshot.class, cluster).stream()
+                .filter(snapshot -> snapshot.getMetadata().getName().startsWith(prefix))
+                .toList();
+        return Stream.concat(ClusterResources.ranked(all).stream(), all.stream().filter(Snapshot::isMarkedForDeletion))
+                .toList();
+    }
+
+    /** Only an upgrade needs them, so they have no cache. */
+    List<SnapshotSchedule> schedules(ElasticCluster cluster) {
+        return list(SnapshotSchedule.class, cluster);
+    }
+
+    private <T extends HasMetadata> List<T> list(Class<T> kind, ElasticCluster cluster) {
+        return client.resources(kind)
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .list()
+                .getItems();
     }
 
     List<Kibana> kibanas(ElasticCluster cluster) {

@@ -69,7 +69,7 @@ final class ClusterWiring implements AutoCloseable {
             ClusterBackups.PauseEnd pauseEnd,
             Consumer<ResourceID> changed) {
         ChildCaches caches = new ChildCaches(context);
-        ClusterReferences references = new ClusterReferences(context);
+        ClusterReferences references = new ClusterReferences(context, client);
         CreationFailures creationFailures = new CreationFailures(context, caches);
         ObjectEvents events = new ObjectEvents(context, caches);
         sources.addAll(caches.sources());
@@ -126,7 +126,8 @@ final class ClusterWiring implements AutoCloseable {
                 result -> backups.follow(result, references.repositories(result.cluster()))
                         .withAdvice(Optional.of(OptionalPermission.LostVolumes.missing())
                                 .filter(any -> !lostVolumes.isSufficient(result.cluster(), result.now()))),
-                watches);
+                watches,
+                references::schedules);
         reconciliation = new Reconciliation(steps, this::plan);
     }
 

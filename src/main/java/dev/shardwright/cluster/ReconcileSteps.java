@@ -3,6 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.observation.ElasticsearchMonitor.PollMode;
@@ -25,6 +26,7 @@ import java.util.function.Function;
  * @param repositories gives the SnapshotRepositories of a cluster
  * @param upgradeSnapshots gives the Snapshots before its upgrades
  * @param additions does the next step of spec.restoreFrom
+ * @param schedules gives the SnapshotSchedules of its namespace
  */
 public record ReconcileSteps(
         InstantSource clock,
@@ -35,7 +37,32 @@ public record ReconcileSteps(
         CredentialsSource credentials,
         PlanExecutor executor,
         Function<ReconcileResult, StatusAdditions> additions,
-        Background background) {
+        Background background,
+        Function<ElasticCluster, List<SnapshotSchedule>> schedules) {
+
+    /** For a namespace without schedules. */
+    public ReconcileSteps(
+            InstantSource clock,
+            Observer observer,
+            LabelRepair labels,
+            Function<ElasticCluster, List<SnapshotRepository>> repositories,
+            Function<ElasticCluster, List<Snapshot>> upgradeSnapshots,
+            CredentialsSource credentials,
+            PlanExecutor executor,
+            Function<ReconcileResult, StatusAdditions> additions,
+            Background background) {
+        this(
+                clock,
+                observer,
+                labels,
+                repositories,
+                upgradeSnapshots,
+                credentials,
+                executor,
+                additions,
+                background,
+                cluster -> List.of());
+    }
 
     public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */

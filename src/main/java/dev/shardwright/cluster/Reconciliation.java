@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.spec.PendingUpgrade;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ReconcileResult;
@@ -68,8 +69,10 @@ public final class Reconciliation {
         // Plan.
         List<Problem> known = new ArrayList<>(credentials.problems());
         AwaitedData.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
-        UpgradeSnapshots snapshots =
-                new UpgradeSnapshots(repositories, steps.upgradeSnapshots().apply(asked));
+        UpgradeSnapshots snapshots = new UpgradeSnapshots(
+                repositories,
+                steps.upgradeSnapshots().apply(asked),
+                PendingUpgrade.of(cluster, seen).isPresent() ? steps.schedules().apply(asked) : List.of());
         Plan plan = planning.plan(cluster, seen, snapshots, known, now);
 
         // Act.

@@ -2,9 +2,11 @@ package dev.shardwright.kibana;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.PodUser;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.connection.ClusterLink;
 import dev.shardwright.elasticsearch.ElasticVersion;
@@ -12,6 +14,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.target.Target;
 import dev.shardwright.kubernetes.KibanaNames;
 import dev.shardwright.kubernetes.secrets.NamedSecrets;
+import dev.shardwright.trust.UpgradeSnapshotScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -68,7 +71,7 @@ final class KibanaObserver {
         if (from.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(snapshot(view.kibana(), UpgradeSnapshot.name(view, from.get(), to)));
+        return Optional.of(snapshot(view, UpgradeSnapshot.name(view, from.get(), to)));
     }
 
     private List<HasMetadata> objects(Kibana kibana) {
@@ -118,11 +121,8 @@ final class KibanaObserver {
         boolean newer = view.wantedVersion(Optional.of(facts.versions().first()))
                 .filter(wanted -> wanted.compareTo(facts.versions().last()) > 0)
                 .isPresent();
-        return newer && view.spec().clusterRef() != null
-                ? Optional.ofNullable(client.resources(ElasticCluster.class)
-                                .inNamespace(view.kibana().getMetadata().getNamespace())
-                                .withName(view.spec().clusterRef().name())
-                                .get())
+        return newer
+                ? liveCluster(view)
                         .flatMap(cluster ->
                                 ElasticVersion.parse(cluster.getSpec().version()))
                 : Optional.empty();
@@ -141,18 +141,35 @@ final class KibanaObserver {
                 .map(KibanaView::keysSecret);
     }
 
-    private UpgradeSnapshot snapshot(Kibana kibana, String name) {
-        String namespace = kibana.getMetadata().getNamespace();
-        Optional<Snapshot> taken = Optional.ofNullable(client.resources(Snapshot.class)
+    private UpgradeSnapshot snapshot(KibanaView view, String name) {
+        String namespace = view.kibana().getMetadata().getNamespace();
+        List<SnapshotRepository> repositories = ClusterResources.ranked(
+                client.resources(SnapshotRepository.class).inNamespace(namespace).list().getItems().stream()
+                        .filter(r -> view.spec().sharesClusterWith(r.getSpec()))
+                        .toList());
+        Optional<RestoreFrom> from =
+                liveCluster(view).map(cluster -> cluster.getSpec().restoreFrom());
+        List<SnapshotSchedule> schedules = client.resources(SnapshotSchedule.class)
                 .inNamespace(namespace)
-                .withName(name)
+                .list()
+                .getItems();
+        return UpgradeSnapshot.find(
+                name,
+                other -> Optional.ofNullable(client.resources(Snapshot.class)
+                        .inNamespace(namespace)
+                        .withName(other)
+                        .get()),
+                repositories,
+                UpgradeSnapshotScope.KIBANA.allowed(repositories, from, schedules));
+    }
+
+    private Optional<ElasticCluster> liveCluster(KibanaView view) {
+        if (view.spec().clusterRef() == null) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(client.resources(ElasticCluster.class)
+                .inNamespace(view.kibana().getMetadata().getNamespace())
+                .withName(view.spec().clusterRef().name())
                 .get());
-        List<SnapshotRepository> repositories = taken.isPresent()
-                ? List.of()
-                : ClusterResources.ranked(
-                        client.resources(SnapshotRepository.class).inNamespace(namespace).list().getItems().stream()
-                                .filter(r -> kibana.getSpec().sharesClusterWith(r.getSpec()))
-                                .toList());
-        return new UpgradeSnapshot(name, taken, repositories);
     }
 }

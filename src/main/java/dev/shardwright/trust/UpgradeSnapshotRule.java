@@ -12,7 +12,14 @@ public sealed interface UpgradeSnapshotRule {
     /** The cluster has no writable repository. */
     record NoRepository() implements UpgradeSnapshotRule {}
 
-    /** None of its writable repositories is ready and trusted. */
+    /**
+     * It has some, but {@link UpgradeSnapshotScope} allows none of them.
+     *
+     * @param writable their names
+     */
+    record NotAllowed(List<String> writable) implements UpgradeSnapshotRule {}
+
+    /** None of the allowed repositories is ready and trusted. */
     record Unusable(String why) implements UpgradeSnapshotRule {}
 
     /** A Snapshot must be created in this repository. */
@@ -28,6 +35,21 @@ public sealed interface UpgradeSnapshotRule {
     record NotTrusted(String why) implements UpgradeSnapshotRule {}
 
     record Taken() implements UpgradeSnapshotRule {}
+
+    /**
+     * The place for a new Snapshot.
+     *
+     * @param repositories all of the cluster
+     * @param allowed those that may get it, the preferred one first
+     */
+    static UpgradeSnapshotRule place(List<SnapshotRepository> repositories, List<SnapshotRepository> allowed) {
+        UpgradeSnapshotRule choice = decide(Optional.empty(), allowed);
+        List<String> writable = repositories.stream()
+                .filter(r -> !r.getSpec().readOnly())
+                .map(r -> r.getMetadata().getName())
+                .toList();
+        return choice instanceof NoRepository && !writable.isEmpty() ? new NotAllowed(writable) : choice;
+    }
 
     /**
      * The state of an existing Snapshot, or the place for a new one.

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.cluster.UpgradeFixtures;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kibana.plan.KeysRule;
 import dev.shardwright.kubernetes.apply.ServerSideApply;
@@ -636,11 +637,14 @@ class KibanaApiServerTest extends OperatorTest {
         });
     }
 
-    /** Creates a repository for the cluster and waits until it is ready. */
+    /** Creates a repository for the cluster, with a schedule, and waits until it is ready. */
     private void repository() {
         client.resource("apiVersion: shardwright.dev/v1alpha1\nkind: SnapshotRepository\nmetadata: {name: backups,"
                         + " namespace: " + namespace + "}\nspec:\n"
                         + REPOSITORY.formatted(search.url()).indent(2))
+                .create();
+        client.resource(UpgradeFixtures.schedule("backups", ""))
+                .inNamespace(namespace)
                 .create();
         patiently().until(() -> Conditions.find(
                         client.resources(SnapshotRepository.class)

@@ -55,6 +55,13 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
                 kind: SnapshotRepository
                 metadata: {name: backups}
                 spec: {clusterRef: {name: %s}, fs: {location: /backups}}""".formatted(LONGEST_NAME)).inNamespace(namespace).create();
+        patiently().untilAsserted(() -> assertThat(
+                        condition(LONGEST_NAME, "Stalled").getMessage())
+                .contains("set spec.restoreFrom: {repositoryRef: {name: backups}}"));
+        client.resource(UpgradeFixtures.schedule("backups", ""))
+                .inNamespace(namespace)
+                .create();
+        update(LONGEST_NAME, spec("8.19.21").replace("replicas: 1", "replicas: 3"));
         patiently().until(() -> status().since() != null);
         Snapshot snapshot =
                 new UpgradeSnapshots(List.of(), List.of()).next(live(LONGEST_NAME), Fixtures.UUID, status(), "backups");

@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -21,6 +22,21 @@ public final class UpgradeFixtures {
                 spec: {clusterRef: {name: es}, fs: {location: /backups}}
                 status: {conditions: [%s]}
                 """.formatted(name, conditions), SnapshotRepository.class);
+    }
+
+    /** @param selection further fields of its Snapshots */
+    public static SnapshotSchedule schedule(String repository, String selection) {
+        return Serialization.unmarshal("""
+                metadata: {name: nightly}
+                spec: {schedule: '@daily', template: {spec: {repositoryRef: {name: %s}, %s}}}
+                """.formatted(repository, selection), SnapshotSchedule.class);
+    }
+
+    public static SnapshotSchedule suspendedSchedule(String repository) {
+        return Serialization.unmarshal("""
+                metadata: {name: nightly}
+                spec: {schedule: '@daily', suspend: true, template: {spec: {repositoryRef: {name: %s}}}}
+                """.formatted(repository), SnapshotSchedule.class);
     }
 
     /** @param reason Completed, or that of a failure */

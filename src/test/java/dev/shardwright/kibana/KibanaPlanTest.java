@@ -163,7 +163,8 @@ class KibanaPlanTest {
                 "metadata: {name: backups}\nspec: {clusterRef: {name: es}}\n"
                         + "status: {conditions: [{type: Ready, status: 'True'}]}",
                 SnapshotRepository.class);
-        snapshot = Optional.of(new UpgradeSnapshot("before", Optional.empty(), List.of(repository)));
+        snapshot = Optional.of(
+                UpgradeSnapshot.find("before", name -> Optional.empty(), List.of(repository), List.of(repository)));
         Change change = configuration().wanted();
         assertThat(change.snapshot().orElseThrow().getSpec().repositoryRef().name())
                 .isEqualTo("backups");

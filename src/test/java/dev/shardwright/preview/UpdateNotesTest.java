@@ -26,6 +26,7 @@ class UpdateNotesTest {
     })
     void saysWhetherAnUpgradeHasASnapshot(String update, boolean readOnly, String expected) {
         String old = cluster("update: {" + update + "}")
+                + schedule("")
                 + resource(
                         "SnapshotRepository",
                         "r",
@@ -38,7 +39,7 @@ class UpdateNotesTest {
     @ParameterizedTest
     @CsvSource({"'', the upgrade goes on without a Snapshot", "snapshotBeforeUpgrade: true, the upgrade stalls"})
     void repositoryThatComesWithTheUpgradeMayNeverGetReady(String update, String expected) {
-        String old = cluster("update: {" + update + "}");
+        String old = cluster("update: {" + update + "}") + schedule("");
         String repository = resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
         String readOnly = repository.replace("gcs:", "readOnly: true, gcs:").replace("{name: r}", "{name: old}");
         for (String before : List.of(old, old + readOnly)) {
@@ -48,6 +49,15 @@ class UpdateNotesTest {
                     .contains(expected, "Apply the repository in an earlier change")
                     .doesNotContain("is taken first");
         }
+    }
+
+    @Test
+    void saysThatARepositoryForAPartGetsNoSnapshot() {
+        String old = cluster()
+                + schedule("indices: [catalog]")
+                + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
+        assertThat(output(old, "9.5.3", "9.5.4"))
+                .contains("no Snapshot is taken first", "spec.restoreFrom: {repositoryRef: {name: r}}");
     }
 
     @Test
@@ -61,6 +71,13 @@ class UpdateNotesTest {
         assertThat(output(old, "heap: 4Gi", "heap: 8Gi")).contains("adds up to 20 min");
         assertThat(output(old, "9.5.3", "9.5.4")).contains("adds up to 35 min");
         assertThat(output(old, "replicas: 5", "replicas: 7")).doesNotContain("minReadySeconds");
+    }
+
+    private static String schedule(String selection) {
+        return resource(
+                "SnapshotSchedule",
+                "nightly",
+                "schedule: '@daily', template: {spec: {repositoryRef: {name: r}, " + selection + "}}");
     }
 
     private String output(String old, String from, String to) {

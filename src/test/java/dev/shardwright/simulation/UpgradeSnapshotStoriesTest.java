@@ -246,6 +246,7 @@ class UpgradeSnapshotStoriesTest {
     }
 
     private static String upgrade(String pools, String more) {
-        return spec(pools, more).replace("8.19.10", NEW);
+        return spec(pools, more + "\nrestoreFrom: {repositoryRef: {name: backups}}")
+                .replace("8.19.10", NEW);
     }
 }

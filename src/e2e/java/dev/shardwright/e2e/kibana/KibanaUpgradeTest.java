@@ -103,6 +103,10 @@ class KibanaUpgradeTest {
         Cluster cluster = namespace
                 .apply(SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single")))
                 .awaitGreen();
+        resources.apply(
+                "SnapshotSchedule",
+                "yearly",
+                "{schedule: '@yearly', template: {spec: {repositoryRef: {name: backups}}}}");
         KibanaResource kibana =
                 new KibanaResource(cluster, "logs").apply("version: " + earlier).awaitReady();
         String connector = kibana.createConnector();

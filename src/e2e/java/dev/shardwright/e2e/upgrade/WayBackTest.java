@@ -75,6 +75,8 @@ class WayBackTest {
         addUsers();
 
         rehearse();
+        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("no Snapshot is taken first"));
+        page.run("{\"name\": \"backups\"}");
         assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("a Snapshot of the whole cluster is taken"));
         upgradeWithEviction();
         Waiting.until("the upgrade of Kibana", SOON, kibana::state, () -> kibana.version()

@@ -93,7 +93,7 @@ public enum KibanaReason implements ExplainedReason {
     SnapshotFailed(
             AtOnce,
             "False",
-            "the Snapshot before an upgrade of Kibana failed, or the repository for it is not ready. Kibana keeps its"
+            "the Snapshot before an upgrade of Kibana failed, or no repository for it is ready. Kibana keeps its"
                     + " version",
             "the message says how to try again, or to upgrade without a Snapshot"),
     NoProgress(

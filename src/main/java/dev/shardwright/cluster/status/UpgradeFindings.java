@@ -26,7 +26,8 @@ final class UpgradeFindings {
                     .map(status -> Finding.now(
                             ConditionReason.UpgradeBlocked,
                             Finding.CLUSTER,
-                            FIELD + " is true, and the upgrade to " + status.to() + " has no snapshot: " + cause(status)
+                            (isRequired(report) ? FIELD + " is true, and " : "") + "the upgrade to " + status.to()
+                                    + " has no snapshot: " + cause(status)
                                     + wayOut(report, status) + ". To upgrade without a way back, set "
                                     + FIELD + ": false" + exposure(report, status) + PAGE));
         }
@@ -56,6 +57,10 @@ final class UpgradeFindings {
                 ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
                         + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
                 : Optional.empty();
+    }
+
+    private static boolean isRequired(ReconcileResult report) {
+        return Boolean.TRUE.equals(report.cluster().getSpec().update().snapshotBeforeUpgrade());
     }
 
     /** Changed keys need new pods, and those wait for the snapshot. */

@@ -1,7 +1,9 @@
 package dev.shardwright.kibana.plan;
 
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.trust.UpgradeSnapshotRule;
+import java.util.List;
 import java.util.Optional;
 
 /** The new version of Kibana changes the saved objects. So it waits for a snapshot, if the cluster has a repository. */
@@ -20,6 +22,13 @@ public final class SnapshotWait {
                         KibanaReason.TakingSnapshot,
                         saves + succeeded.map(c -> ": " + c.getMessage()).orElse(""),
                         succeeded.map(c -> c.getReason() + "/" + percent).orElse(null)));
+            case UpgradeSnapshotRule.NotAllowed(List<String> writable) ->
+                failed(
+                        "the saved objects of Kibana cannot be saved before the upgrade: no writable SnapshotRepository ("
+                                + ShortList.of(writable, 5)
+                                + ") is meant for them. If those who can read one may see the saved"
+                                + " objects, name it in spec.restoreFrom of the ElasticCluster, or in an active SnapshotSchedule"
+                                + " that saves the feature state kibana");
             case UpgradeSnapshotRule.Unusable(String why) ->
                 failed("the saved objects of Kibana cannot be saved before the upgrade: " + why + ". Correct it");
             case UpgradeSnapshotRule.NotTrusted(String why) ->

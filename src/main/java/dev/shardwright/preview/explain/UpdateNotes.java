@@ -3,25 +3,33 @@ package dev.shardwright.preview.explain;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.plan.spec.PendingUpgrade;
-import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.trust.UpgradeSnapshotRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** What spec.update adds to a change: the snapshot before an upgrade, and the waits between restarts. */
 public final class UpdateNotes {
     private UpdateNotes() {}
 
-    /** @param earlier the repositories of the cluster before the change */
+    /**
+     * @param earlier the repositories of the cluster before the change
+     * @param schedules those of its namespace after the change. They are read only for an upgrade
+     */
     public static List<String> of(
-            Forecast forecast, List<SnapshotRepository> earlier, List<SnapshotRepository> repositories) {
+            Forecast forecast,
+            List<SnapshotRepository> earlier,
+            List<SnapshotRepository> repositories,
+            Supplier<List<SnapshotSchedule>> schedules) {
         ElasticCluster cluster = forecast.cluster();
         List<String> notes = new ArrayList<>();
         PendingUpgrade.of(cluster, forecast.seen()).ifPresent(upgrade -> {
             notes.add("Elasticsearch is upgraded from " + upgrade.from() + " to " + upgrade.to()
                     + ". Only a snapshot leads back: docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version");
-            notes.add(snapshot(cluster, earlier, repositories));
+            notes.add(snapshot(cluster, earlier, new UpgradeSnapshots(repositories, List.of(), schedules.get())));
         });
         long seconds = (forecast.with(Intent.Restart).count() - 1)
                 * cluster.getSpec().update().minReadySecondsOrZero();
@@ -32,25 +40,27 @@ public final class UpdateNotes {
     }
 
     private static String snapshot(
-            ElasticCluster cluster, List<SnapshotRepository> earlier, List<SnapshotRepository> repositories) {
+            ElasticCluster cluster, List<SnapshotRepository> earlier, UpgradeSnapshots snapshots) {
         Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
         String none =
                 Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
         if (Boolean.FALSE.equals(wanted)) {
             return none + "spec.update.snapshotBeforeUpgrade is false";
         }
-        UpgradeSnapshotRule choice = UpgradeSnapshotPlanner.choice(cluster, repositories);
+        UpgradeSnapshotRule choice = snapshots.choice(cluster);
         if (choice instanceof UpgradeSnapshotRule.NoRepository) {
             return none + "no writable SnapshotRepository of this cluster was found";
         }
-        if (UpgradeSnapshotPlanner.choice(cluster, earlier) instanceof UpgradeSnapshotRule.NoRepository) {
+        if (choice instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
+            return none + UpgradeSnapshots.whyNotAllowed(writable);
+        }
+        if (earlier.stream().allMatch(repository -> repository.getSpec().readOnly())) {
             return "the cluster has no writable SnapshotRepository yet. If the new one needs keys, a certificate authority"
                     + " or a volume on the nodes, "
                     + (wanted == null ? "the upgrade goes on without a Snapshot" : "the upgrade stalls")
                     + ". Apply the repository in an earlier change";
         }
-        if (choice instanceof UpgradeSnapshotRule.Unusable(String why)
-                && !UpgradeSnapshotPlanner.awaitsRepository(repositories)) {
+        if (choice instanceof UpgradeSnapshotRule.Unusable(String why) && !snapshots.awaitsRepository(cluster)) {
             return none + why;
         }
         return wanted == null

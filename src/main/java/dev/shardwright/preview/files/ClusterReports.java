@@ -3,6 +3,7 @@ package dev.shardwright.preview.files;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.security.SuppliedSecrets;
 import dev.shardwright.kubernetes.Quantities;
@@ -40,7 +41,7 @@ record ClusterReports(Instant now) {
         }
     }
 
-    void changed(FileKeystore old, FileKeystore files, ResourceReportBuilder report) {
+    void changed(FileKeystore old, FileKeystore files, List<SnapshotSchedule> schedules, ResourceReportBuilder report) {
         if (isTooLarge(old.cluster(), report) || isTooLarge(files.cluster(), report)) {
             return;
         }
@@ -57,7 +58,7 @@ record ClusterReports(Instant now) {
                 .problems(findings(problems))
                 .warnings(findings(new SuppliedSecrets(files.cluster(), files.secrets(), now).problemsOfNewCluster()));
         if (after.problems().isEmpty()) {
-            describe(before, after, report);
+            describe(before, after, schedules, report);
         }
     }
 
@@ -84,7 +85,8 @@ record ClusterReports(Instant now) {
                 .toList();
     }
 
-    private static void describe(FilePlan before, FilePlan after, ResourceReportBuilder report) {
+    private static void describe(
+            FilePlan before, FilePlan after, List<SnapshotSchedule> schedules, ResourceReportBuilder report) {
         ElasticClusterSpec old = before.effective().getSpec();
         RestartCauses causes = new RestartCauses(before.sources(), after.sources());
         PoolChanges pools = new PoolChanges(Optional.of(before.forecast()), after.forecast(), Map.of(), causes);
@@ -93,7 +95,7 @@ record ClusterReports(Instant now) {
             return;
         }
         report.addNotes(UpdateNotes.of(
-                after.forecast(), before.source().repositories(), after.source().repositories()));
+                after.forecast(), before.source().repositories(), after.source().repositories(), () -> schedules));
         addNotes(old, after.effective().getSpec(), report.pools(pools.list()));
         if (!before.keystore().generation().equals(after.keystore().generation())) {
             report.addUnchecked("whether the operator reloads secure settings (SECURE_SETTINGS_RELOAD). By default it"

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.ClusterResources;
 import dev.shardwright.cluster.NodeIdentities;
 import dev.shardwright.cluster.security.RepositoryKeys;
@@ -148,7 +149,11 @@ public final class OldFiles implements Baseline {
         }
         if (resource instanceof ElasticCluster cluster) {
             if (old.isPresent()) {
-                clusters.changed(keystore((ElasticCluster) old.get(), before), keystore(cluster, after), report);
+                clusters.changed(
+                        keystore((ElasticCluster) old.get(), before),
+                        keystore(cluster, after),
+                        after.beside(SnapshotSchedule.class, cluster),
+                        report);
             } else {
                 clusters.alone(keystore(cluster, after), report);
             }

@@ -3,6 +3,7 @@ package dev.shardwright.preview.live;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.observation.KubernetesNodes;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** Reads all that the operator would observe for one ElasticCluster, and plans its current and its changed spec. */
 final class ClusterPreview {
@@ -57,7 +59,7 @@ final class ClusterPreview {
     }
 
     /** Adds the changes of the nodes to the findings, and returns the plan for the changed spec. */
-    Forecast run(KubernetesClient client) {
+    Forecast run(KubernetesClient client, Supplier<List<SnapshotSchedule>> schedules) {
         Observation found = new ReadState(Map.of(), zones, ElasticsearchReading.NONE).observe(after);
         Optional<ClusterSecrets> oldSecrets;
         ClusterSecrets secrets;
@@ -82,7 +84,8 @@ final class ClusterPreview {
                 findings);
         describeSecrets(secrets, current, changed);
         if (findings.problems().isEmpty()) {
-            findings.addNotes(UpdateNotes.of(changed, before.orElse(after).repositories(), after.repositories()));
+            findings.addNotes(
+                    UpdateNotes.of(changed, before.orElse(after).repositories(), after.repositories(), schedules));
         }
         checkZoneKey();
         current.ifPresent(this::compareWithOperator);

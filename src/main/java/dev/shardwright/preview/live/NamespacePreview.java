@@ -148,7 +148,8 @@ final class NamespacePreview {
                         + String.join(", ", unreadable) + ". Use the command of the operator's version");
                 return;
             }
-            forecast = new ClusterPreview(clusterBefore(run), after, installation, findings).run(client);
+            forecast = new ClusterPreview(clusterBefore(run), after, installation, findings)
+                    .run(client, () -> schedules(run));
         } catch (DeniedException e) {
             findings.change(Change.UNKNOWN);
             findings.addUnchecked("the nodes as they run, and what blocks their change: " + e.getMessage());
@@ -233,6 +234,15 @@ final class NamespacePreview {
                 .filter(repository -> new ClusterRef(cluster.id().name())
                         .equals(repository.getSpec().clusterRef()))
                 .toList());
+    }
+
+    private List<SnapshotSchedule> schedules(DryRun cluster) {
+        Consumer<String> denied = why -> cluster.findings()
+                .addUnchecked(
+                        "whether a SnapshotSchedule allows a repository for the Snapshot before the upgrade: " + why);
+        return namespace.known(SnapshotSchedule.class, denied).stream()
+                .flatMap(run -> namespace.after(run, SnapshotSchedule.class).stream())
+                .toList();
     }
 
     private boolean isClusterAffected(DryRun run) {

@@ -35,9 +35,8 @@ final class LastUpgrade {
                 .or(() -> newest)
                 .map(status -> status.state() == State.Taken ? checked(status, snapshots) : status);
         // It could get data of a new version, under a name that promises the earlier one.
-        Optional<Snapshot> tooLate = s.bootstrap().uuid().stream()
-                .flatMap(uuid -> snapshots.notStartedOf(s.cluster(), uuid))
-                .findFirst();
+        Optional<Snapshot> tooLate =
+                s.bootstrap().uuid().stream().flatMap(snapshots::notStartedOf).findFirst();
         return new UpgradeHold(last, false, false, Optional.empty(), tooLate, Optional.empty());
     }
 

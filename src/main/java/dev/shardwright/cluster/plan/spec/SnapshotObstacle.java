@@ -32,6 +32,9 @@ record SnapshotObstacle(String message, boolean lasts) {
         if (choice instanceof UpgradeSnapshotRule.NoRepository) {
             return obstacle("the cluster has no writable SnapshotRepository", true);
         }
+        if (choice instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
+            return obstacle(UpgradeSnapshots.whyNotAllowed(writable), true);
+        }
         return ofCluster(s).or(() -> ofRepositories(s, choice, repositories));
     }
 

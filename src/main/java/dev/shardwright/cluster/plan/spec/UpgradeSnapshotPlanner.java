@@ -1,8 +1,6 @@
 package dev.shardwright.cluster.plan.spec;
 
-import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
@@ -11,13 +9,14 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UpgradeHold;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
+import dev.shardwright.trust.UpgradeSnapshotScope;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -44,6 +43,8 @@ public final class UpgradeSnapshotPlanner {
 
     private static final Duration RECHECK = Duration.ofSeconds(30);
 
+    private static final String CREATING = "its Snapshot is being created";
+
     private final PlanContext s;
     private final UpgradeSnapshots snapshots;
     private final PendingUpgrade upgrade;
@@ -67,39 +68,6 @@ public final class UpgradeSnapshotPlanner {
         return PendingUpgrade.of(s.cluster(), s.seen())
                 .map(upgrade -> new UpgradeSnapshotPlanner(s, snapshots, upgrade).decide(startsPod))
                 .orElseGet(() -> LastUpgrade.of(s, snapshots));
-    }
-
-    /** Where a snapshot would be taken now. The repository of spec.restoreFrom comes first. */
-    public static UpgradeSnapshotRule choice(ElasticCluster cluster, List<SnapshotRepository> repositories) {
-        return choice(cluster, repositories, List.of());
-    }
-
-    /** A repository can be ready and still refuse a snapshot, so each further attempt goes where the fewest were made. */
-    private static UpgradeSnapshotRule choice(
-            ElasticCluster cluster, List<SnapshotRepository> repositories, List<Snapshot> attempts) {
-        RestoreFrom from = cluster.getSpec().restoreFrom();
-        Comparator<SnapshotRepository> leastTried = Comparator.comparingLong(
-                repository -> countIn(repository.getMetadata().getName(), attempts));
-        return UpgradeSnapshotRule.decide(
-                Optional.empty(),
-                repositories.stream()
-                        .sorted(leastTried.thenComparing(repository -> from == null || !from.names(repository)))
-                        .toList());
-    }
-
-    private static long countIn(String repository, List<Snapshot> attempts) {
-        return attempts.stream()
-                .filter(attempt -> repositoryOf(attempt).equals(repository))
-                .count();
-    }
-
-    private static String repositoryOf(Snapshot snapshot) {
-        return snapshot.getSpec().repositoryRef().name();
-    }
-
-    /** Whether a writable repository can become ready without a user or a restart. */
-    public static boolean awaitsRepository(List<SnapshotRepository> repositories) {
-        return SnapshotObstacle.awaitsRepository(repositories);
     }
 
     private boolean isOutdated(UpgradeSnapshotStatus status) {
@@ -137,34 +105,48 @@ public final class UpgradeSnapshotPlanner {
             case UpgradeSnapshotRule.Taken() -> isOld(end(last)) ? renewal() : result(status(State.Taken, null));
             case UpgradeSnapshotRule.Failed(String why) -> retry(last, name + " has failed: " + why);
             case UpgradeSnapshotRule.NotTrusted(String why) -> retry(last, name + " may not be usable: " + why);
-            default -> running(last, name);
+            default ->
+                stuck(last)
+                        .map(stuck -> tryOtherRepository(stuck.since(), name + stuck.why()))
+                        .orElseGet(() -> waiting(name + " saves the cluster"));
         };
     }
 
-    /** An attempt that was stalled can still succeed after the next one has begun. */
+    /** An attempt that was stalled can still succeed after the next one has begun. One that runs is never given up. */
     private Snapshot decisiveAttempt() {
         return attempts.reversed().stream()
                 .filter(attempt -> snapshots.stateOf(attempt) instanceof UpgradeSnapshotRule.Taken)
                 .findFirst()
+                .or(() -> attempts.stream().filter(this::runs).findFirst())
                 .orElse(attempts.getLast());
     }
 
-    private UpgradeHold running(Snapshot snapshot, String name) {
+    private boolean runs(Snapshot attempt) {
+        return snapshots.stateOf(attempt) instanceof UpgradeSnapshotRule.Running
+                && stuck(attempt).isEmpty();
+    }
+
+    /** @param why continues a sentence that begins with the name of the Snapshot */
+    private record Stuck(Instant since, String why) {}
+
+    /** Why a Snapshot without a result is not expected to get one. */
+    private Optional<Stuck> stuck(Snapshot snapshot) {
         if (Conditions.isTrue(snapshot, "Stalled")) {
             Condition stalled = Conditions.find(snapshot, "Stalled").orElseThrow();
-            return tryOtherRepository(
+            return Optional.of(new Stuck(
                     Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()),
-                    name + " is stalled: " + stalled.getMessage());
+                    " is stalled: " + stalled.getMessage()));
         }
         Optional<SnapshotObstacle> obstacle = obstacleToStart(snapshot).filter(SnapshotObstacle::lasts);
         if (obstacle.isPresent()) {
-            return tryOtherRepository(
+            return Optional.of(new Stuck(
                     Timestamps.created(snapshot),
-                    name + " cannot start: " + obstacle.get().message());
+                    " cannot start: " + obstacle.get().message()));
         }
-        return s.now().isAfter(Timestamps.created(snapshot).plus(LONGEST_RUN))
-                ? impossible(name + " has not ended in " + LONGEST_RUN.toHours() + " hours")
-                : waiting(name + " saves the cluster");
+        Instant limit = Timestamps.created(snapshot).plus(LONGEST_RUN);
+        return s.now().isAfter(limit)
+                ? Optional.of(new Stuck(limit, " has not ended in " + LONGEST_RUN.toHours() + " hours"))
+                : Optional.empty();
     }
 
     /** A Snapshot is not Stalled while its repository waits for a restart, but this restart waits for the Snapshot. */
@@ -173,21 +155,19 @@ public final class UpgradeSnapshotPlanner {
             return Optional.empty();
         }
         List<SnapshotRepository> its = snapshots.repositories().stream()
-                .filter(repository -> repository.getMetadata().getName().equals(repositoryOf(snapshot)))
+                .filter(repository ->
+                        repository.getMetadata().getName().equals(UpgradeSnapshots.repositoryOf(snapshot)))
                 .toList();
-        return SnapshotObstacle.of(s, choice(s.cluster(), its), its);
+        return SnapshotObstacle.of(s, UpgradeSnapshotRule.place(its, its), its);
     }
 
     /** Each ready repository gets an attempt before the snapshot counts as impossible. */
     private UpgradeHold tryOtherRepository(Instant due, String why) {
-        boolean hasUntried =
-                choice(s.cluster(), snapshots.repositories(), attempts) instanceof UpgradeSnapshotRule.Take(String name)
-                        && countIn(name, attempts) == 0;
-        return hasUntried ? start(due) : impossible(why);
+        return snapshots.hasUntried(s.cluster(), attempts) ? start(due) : impossible(why);
     }
 
     private UpgradeHold retry(Snapshot failed, String why) {
-        if (!isRequired() && attempts.size() >= OPTIONAL_ATTEMPTS) {
+        if (!isRequired() && attempts.size() >= OPTIONAL_ATTEMPTS && !snapshots.hasUntried(s.cluster(), attempts)) {
             return skipped(why);
         }
         Instant due = end(failed)
@@ -202,11 +182,14 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeHold start(Instant due) {
-        UpgradeSnapshotRule choice = choice(s.cluster(), snapshots.repositories(), attempts);
-        Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.repositories());
+        UpgradeSnapshotRule choice = snapshots.choice(s.cluster(), attempts);
+        Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.allowed(s.cluster()));
         // An optional snapshot is given up only at its turn, because the obstacle can end until then.
         if (obstacle.filter(SnapshotObstacle::lasts).isPresent()
-                && (isNextStep() || isRequired() || choice instanceof UpgradeSnapshotRule.NoRepository)) {
+                && (isNextStep()
+                        || isRequired()
+                        || choice instanceof UpgradeSnapshotRule.NoRepository
+                        || choice instanceof UpgradeSnapshotRule.NotAllowed)) {
             return withoutClock(impossible(obstacle.get().message()));
         }
         if (!isNextStep()) {
@@ -224,14 +207,19 @@ public final class UpgradeSnapshotPlanner {
 
     /** A status with a repository and without a name shows that the creation was tried. */
     private UpgradeHold create(String repository, boolean isLate) {
-        UpgradeSnapshotStatus status = status(State.Pending, "its Snapshot is being created").toBuilder()
+        UpgradeSnapshotStatus status = status(State.Pending, CREATING).toBuilder()
                 .name(null)
                 .repository(repository)
                 .build();
-        if (isLate && !isRequired()) {
-            return stored.filter(last -> last.repository() != null && last.name() == null)
-                            .isEmpty()
-                    ? renewal()
+        List<String> taken = snapshots.takenNames(s.cluster(), status);
+        if (taken.size() >= UpgradeSnapshotScope.MOST_TAKEN_NAMES) {
+            String why = "other Snapshots have its name, or something changes it when it is created. Delete "
+                    + ShortList.of(taken, 3);
+            return hold(status.toBuilder().message(Conditions.shortened(why)).build(), true, Optional.empty());
+        }
+        if (isLate && !isRequired() && taken.isEmpty()) {
+            return !wasCreationTried()
+? renewal()
                     : result(status.toBuilder()
                             .state(State.Skipped)
                             .message("the API server has not accepted its Snapshot")
@@ -242,6 +230,12 @@ public final class UpgradeSnapshotPlanner {
                 false,
                 since.flatMap(any -> s.bootstrap().uuid())
                         .map(uuid -> snapshots.next(s.cluster(), uuid, status, repository)));
+    }
+
+    private boolean wasCreationTried() {
+        return stored.filter(last -> last.repository() != null && last.name() == null)
+                .filter(last -> last.state() == State.Skipped || CREATING.equals(last.message()))
+                .isPresent();
     }
 
     /** The later the snapshot is, the fewer writes it lacks. */

@@ -1,19 +1,21 @@
 package dev.shardwright.cluster.plan.spec;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
+import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.UpgradeSnapshotRule;
+import dev.shardwright.trust.UpgradeSnapshotScope;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,23 +25,108 @@ import java.util.stream.Stream;
  * user deletes them.
  *
  * @param repositories those of the cluster, the oldest first
- * @param all the oldest first, without those that are being deleted
+ * @param all the oldest first. Others can create Snapshots with the same names and labels
+ * @param schedules those of the namespace, while an upgrade is pending
  */
-public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snapshot> all) {
+public record UpgradeSnapshots(
+        List<SnapshotRepository> repositories, List<Snapshot> all, List<SnapshotSchedule> schedules) {
+    /** For a namespace without schedules. */
+    public UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snapshot> all) {
+        this(repositories, all, List.of());
+    }
+
+    /** The repositories that may get a snapshot of the whole cluster. That of spec.restoreFrom comes first. */
+    List<SnapshotRepository> allowed(ElasticCluster cluster) {
+        return UpgradeSnapshotScope.CLUSTER.allowed(
+                repositories, Optional.ofNullable(cluster.getSpec().restoreFrom()), schedules);
+    }
+
+    /** Where the first attempt would go now. */
+    public UpgradeSnapshotRule choice(ElasticCluster cluster) {
+        return choice(cluster, List.of());
+    }
+
+    /** A repository can be ready and still refuse a snapshot, so each further attempt goes where the fewest were made. */
+    UpgradeSnapshotRule choice(ElasticCluster cluster, List<Snapshot> attempts) {
+        return UpgradeSnapshotRule.place(
+                repositories,
+                allowed(cluster).stream()
+                        .sorted(Comparator.comparingLong(
+                                repository -> countIn(repository.getMetadata().getName(), attempts)))
+                        .toList());
+    }
+
+    /** Whether an allowed repository is ready, and has had no attempt. */
+    boolean hasUntried(ElasticCluster cluster, List<Snapshot> attempts) {
+        return choice(cluster, attempts) instanceof UpgradeSnapshotRule.Take(String name)
+                && countIn(name, attempts) == 0;
+    }
+
+    /** Whether an allowed repository can become ready without a user or a restart. */
+    public boolean awaitsRepository(ElasticCluster cluster) {
+        return SnapshotObstacle.awaitsRepository(allowed(cluster));
+    }
+
+    /** Why a cluster with these writable repositories gets no snapshot, and the edit that changes it. */
+    public static String whyNotAllowed(List<String> writable) {
+        return "no writable SnapshotRepository is meant for the whole cluster, by spec.restoreFrom or by an active"
+                + " SnapshotSchedule that excludes nothing. If those who can read "
+                + (writable.size() == 1 ? writable.getFirst() : "one of " + ShortList.of(writable, 5))
+                + " may see all documents and password hashes, set spec.restoreFrom: {repositoryRef: {name: "
+                + (writable.size() == 1 ? writable.getFirst() : "<its name>") + "}}";
+    }
+
+    private static long countIn(String repository, List<Snapshot> attempts) {
+        return attempts.stream()
+                .filter(attempt -> repositoryOf(attempt).equals(repository))
+                .count();
+    }
+
+    static String repositoryOf(Snapshot snapshot) {
+        return snapshot.getSpec().repositoryRef().name();
+    }
+
     /** The Snapshots for the wait in this status: the first, and one more after each failure. */
     List<Snapshot> attempts(ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        return withNameFor(cluster, status)
+                .filter(snapshot -> isAttempt(snapshot, cluster, status))
+                .toList();
+    }
+
+    /** The names of the Snapshots that only have the name of an attempt. */
+    List<String> takenNames(ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        return withNameFor(cluster, status)
+                .filter(snapshot -> !isAttempt(snapshot, cluster, status))
+                .map(snapshot -> snapshot.getMetadata().getName())
+                .toList();
+    }
+
+    private Stream<Snapshot> withNameFor(ElasticCluster cluster, UpgradeSnapshotStatus status) {
         if (status.since() == null) {
-            return List.of();
+            return Stream.empty();
         }
         String first = firstName(cluster, status);
-        return all.stream()
-                .filter(snapshot -> snapshot.getMetadata().getName().startsWith(first))
-                .toList();
+        return all.stream().filter(snapshot -> snapshot.getMetadata().getName().startsWith(first));
+    }
+
+    /** The repository in the status was allowed when the attempt began, or an earlier release has chosen it. */
+    private boolean isAttempt(Snapshot snapshot, ElasticCluster cluster, UpgradeSnapshotStatus status) {
+        boolean isRecorded = repositoryOf(snapshot).equals(status.repository());
+        return isWatched(snapshot)
+                && UpgradeSnapshotScope.isNewAndLasting(snapshot)
+                && UpgradeSnapshotScope.CLUSTER.isSavedBy(snapshot, isRecorded ? repositories : allowed(cluster));
+    }
+
+    private static boolean isWatched(Snapshot snapshot) {
+        return !snapshot.isMarkedForDeletion()
+                && Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF)
+                        .filter(cluster -> snapshot.getMetadata().getName().startsWith(prefix(cluster)))
+                        .isPresent();
     }
 
     Optional<Snapshot> named(String name) {
         return all.stream()
-                .filter(snapshot -> snapshot.getMetadata().getName().equals(name))
+                .filter(snapshot -> snapshot.getMetadata().getName().equals(name) && isWatched(snapshot))
                 .findFirst();
     }
 
@@ -51,6 +138,7 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     Stream<UpgradeSnapshotStatus> takenOf(String uuid) {
         return all.reversed().stream()
                 .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded") && isOf(uuid, snapshot))
+                .filter(snapshot -> UpgradeSnapshotScope.CLUSTER.isSavedBy(snapshot, repositories))
                 .map(snapshot -> describe(snapshot, UpgradeSnapshotStatus.State.Taken)
                         .from(Labels.annotation(snapshot, Labels.UPGRADE_FROM).orElse(null))
                         .to(Labels.annotation(snapshot, Labels.UPGRADE_TO).orElse(null))
@@ -58,9 +146,8 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     }
 
     /** A copy from a backup of the resources has no status either, but it is about to find its snapshot. */
-    Stream<Snapshot> notStartedOf(ElasticCluster cluster, String uuid) {
+    Stream<Snapshot> notStartedOf(String uuid) {
         return all.stream()
-                .filter(snapshot -> snapshot.getMetadata().getName().startsWith(prefix(cluster)))
                 .filter(snapshot -> isOf(uuid, snapshot) && !Origin.isCopy(snapshot) && !hasStarted(snapshot));
     }
 
@@ -70,7 +157,8 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     }
 
     private static boolean isOf(String uuid, Snapshot snapshot) {
-        return Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid)));
+        return isWatched(snapshot)
+                && Labels.label(snapshot, Labels.CLUSTER_UUID).equals(Optional.of(Labels.uuidAsLabel(uuid)));
     }
 
     /** Only a snapshot that is a way back is shown with its name in the repository. */
@@ -89,8 +177,10 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
     /** The next attempt, of the whole cluster. It gets no labels of the cluster: Argo CD could prune it by them. */
     public Snapshot next(ElasticCluster cluster, String uuid, UpgradeSnapshotStatus status, String repository) {
         String first = firstName(cluster, status);
+        List<String> used =
+                all.stream().map(other -> other.getMetadata().getName()).toList();
         String name = first;
-        for (int number = 2; named(name).isPresent(); number++) {
+        for (int number = 2; used.contains(name); number++) {
             name = first + "-" + number;
         }
         Snapshot snapshot = new Snapshot();
@@ -102,18 +192,25 @@ public record UpgradeSnapshots(List<SnapshotRepository> repositories, List<Snaps
                 .addToAnnotations(Labels.UPGRADE_FROM, status.from())
                 .addToAnnotations(Labels.UPGRADE_TO, status.to())
                 .build());
-        snapshot.setSpec(SnapshotSpecBuilder.builder()
-                .repositoryRef(new RepositoryRef(repository))
-                .build());
+        snapshot.setSpec(UpgradeSnapshotScope.CLUSTER.spec(repository));
         return snapshot;
     }
 
-    private static String prefix(ElasticCluster cluster) {
-        return cluster.getMetadata().getName() + "-before-";
+    /** Whether the status shows that the creation of a Snapshot was tried, and that it was not seen since. */
+    public static boolean isBeingCreated(ElasticCluster cluster) {
+        return LastUpgrade.stored(cluster)
+                .filter(status -> status.state() == UpgradeSnapshotStatus.State.Pending)
+                .filter(status -> status.repository() != null && status.name() == null)
+                .isPresent();
+    }
+
+    /** How the names of the Snapshots of a cluster begin. */
+    public static String prefix(String cluster) {
+        return cluster + "-before-";
     }
 
     private static String firstName(ElasticCluster cluster, UpgradeSnapshotStatus status) {
-        return prefix(cluster) + status.to() + "-"
+        return prefix(cluster.getMetadata().getName()) + status.to() + "-"
                 + Digest.shortOf(List.of(cluster.getMetadata().getUid(), status.since()));
     }
 }

@@ -4,6 +4,8 @@ import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.UpgradeFixtures.READY;
 import static dev.shardwright.cluster.UpgradeFixtures.end;
 import static dev.shardwright.cluster.UpgradeFixtures.repository;
+import static dev.shardwright.cluster.UpgradeFixtures.schedule;
+import static dev.shardwright.cluster.UpgradeFixtures.suspendedSchedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,6 +16,8 @@ import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
@@ -30,15 +34,21 @@ import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Origin;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UpgradeSnapshotPlannerTest {
@@ -48,6 +58,8 @@ class UpgradeSnapshotPlannerTest {
 
     private final List<Snapshot> snapshots = new ArrayList<>();
     private List<SnapshotRepository> repositories = List.of(repository("backups", READY));
+    private List<SnapshotSchedule> schedules =
+            List.of(schedule("backups", ""), schedule("spare", ""), schedule("older", ""));
     private UpgradeSnapshotStatus status;
 
     @Test
@@ -71,6 +83,165 @@ class UpgradeSnapshotPlannerTest {
         repositories = List.of(repository("older", READY), repository("backups", READY));
         settle(upgrade().with("restoreFrom: {repositoryRef: {name: backups}}"));
         assertThat(status.repository()).isEqualTo("backups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "indices: [catalog], includeGlobalState: false",
+                "indices: [catalog]",
+                "indices: ['*', '-logs-*']",
+                "includeGlobalState: false",
+                "featureStates: [none]",
+                "featureStates: [kibana, security]"
+            })
+    void repositoryThatGetsOnlyAPartNeverGetsTheWholeCluster(String selection) {
+        SnapshotRepository partner = repository("partner", READY);
+        schedules = List.of(schedule("partner", selection), schedule("backups", "indices: ['*']"));
+        repositories = List.of(partner);
+        assertImpossible(upgrade(), "spec.restoreFrom: {repositoryRef: {name: partner}}");
+
+        repositories = List.of(partner, repository("backups", "{type: Stalled, status: 'True'}"));
+        assertImpossible(upgrade(), "SnapshotRepository backups");
+        assertThat(snapshots).isEmpty();
+
+        repositories = List.of(partner, repository("backups", READY));
+        settle(upgrade());
+        end(snapshots.getLast(), "Failed", NOW.minusSeconds(61));
+        settle(upgrade());
+        stall(snapshots.getLast());
+        assertImpossible(upgrade(), "is stalled");
+        assertThat(repositoriesOfAttempts()).containsExactly("backups", "backups");
+    }
+
+    @Test
+    void onlyRepositoryNeedsAnActiveScheduleOrRestoreFrom() {
+        SnapshotSchedule deleted = schedule("backups", "");
+        deleted.getMetadata().setDeletionTimestamp(NOW.toString());
+        for (SnapshotSchedule other : List.of(suspendedSchedule("backups"), deleted, schedule("elsewhere", ""))) {
+            schedules = List.of(other);
+            assertImpossible(upgrade(), "spec.restoreFrom");
+        }
+        assertThat(snapshots).isEmpty();
+        settle(upgrade().with("restoreFrom: {repositoryRef: {name: backups}}"));
+        assertThat(repositoriesOfAttempts()).containsExactly("backups");
+    }
+
+    @Test
+    void snapshotOfAnEarlierUpgradeIsNoConsent() {
+        succeed();
+        snapshots.getLast().getMetadata().setName("es-before-8.19.4-0123456789");
+        status = null;
+        schedules = List.of();
+        assertImpossible(upgrade(), "spec.restoreFrom");
+        assertThat(snapshots).hasSize(1);
+    }
+
+    /** Releases up to 629cba45 used any repository. */
+    @Test
+    void attemptThatTheStatusRecordsGoesOnButIsNotRepeatedThere() {
+        settle(upgrade());
+        schedules = List.of();
+        assertThat(settle(upgrade().with(REQUIRED)).upgrade().needsUser()).isFalse();
+        end(snapshots.getLast(), "Completed", NOW);
+        settle(upgrade());
+        assertThat(status.state()).isEqualTo(State.Taken);
+
+        end(snapshots.getLast(), "SnapshotLost", NOW.minusSeconds(61));
+        assertImpossible(upgrade(), "spec.restoreFrom");
+        assertThat(snapshots).hasSize(1);
+    }
+
+    static Stream<Named<Consumer<Snapshot>>> forgeries() {
+        return Stream.of(
+                forgery("some indices", "repositoryRef: {name: backups}, indices: [tiny]"),
+                forgery("an exclusion", "repositoryRef: {name: backups}, indices: ['*', '-payroll']"),
+                forgery("no global state", "repositoryRef: {name: backups}, includeGlobalState: false"),
+                forgery("no features", "repositoryRef: {name: backups}, featureStates: [none]"),
+                forgery("another cluster", "repositoryRef: {name: spare}"),
+                forgery("an export bucket", "repositoryRef: {name: partner}"),
+                Named.of("an earlier snapshot", forged -> {
+                    forged.getMetadata().setUid("new");
+                    forged.getMetadata().getAnnotations().putAll(Origin.annotation(forged, "earlier"));
+                }),
+                Named.of("from a backup", forged -> label(forged, "velero.io/restore-name")),
+                Named.of("subject to retention", forged -> label(forged, Labels.SCHEDULE)),
+                Named.of("not watched", forged -> forged.getMetadata().setLabels(Map.of())),
+                Named.of("being deleted", forged -> forged.getMetadata().setDeletionTimestamp(NOW.toString())),
+                Named.of("deleted with an owner", forged -> forged.getMetadata()
+                        .setOwnerReferences(List.of(
+                                new OwnerReferenceBuilder().withName("job").build()))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("forgeries")
+    void otherSnapshotWithTheExpectedNameDecidesNothing(Consumer<Snapshot> forgery) {
+        repositories = List.of(repository("partner", READY), repository("backups", READY));
+        for (Consumer<Snapshot> result : List.<Consumer<Snapshot>>of(
+                forged -> end(forged, "Completed", NOW),
+                forged -> end(forged, "Failed", NOW),
+                UpgradeSnapshotPlannerTest::stall,
+                forged -> {})) {
+            snapshots.clear();
+            status = null;
+            reconcile(upgrade());
+            for (int i = 0; i < 2; i++) {
+                result.accept(forge(forgery));
+            }
+            assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+            assertThat(snapshots).hasSize(3);
+            Snapshot own = snapshots.getLast();
+
+            result.accept(forge(forgery));
+            assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+            end(own, "Completed", NOW);
+            settle(upgrade());
+            assertThat(status.state()).isEqualTo(State.Taken);
+            assertThat(status.name()).isEqualTo(own.getMetadata().getName());
+        }
+    }
+
+    @Test
+    void failuresInAnotherRepositoryDoNotEndTheWait() {
+        repositories = List.of(repository("backups", READY), repository("spare", READY));
+        Consumer<Snapshot> inSpare = withSpec("repositoryRef: {name: spare}");
+        reconcile(upgrade());
+        for (int i = 0; i < 2; i++) {
+            end(forge(inSpare), "Failed", NOW.minus(Duration.ofMinutes(5)));
+        }
+        settle(upgrade());
+        assertThat(repositoriesOfAttempts()).containsExactly("spare", "spare", "backups");
+
+        stall(forge(inSpare));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(status.repository()).isEqualTo("backups");
+    }
+
+    /** A webhook that changes each new Snapshot would otherwise cause snapshots without end. */
+    @Test
+    void upgradeNeedsAUserIfOtherSnapshotsTakeAllNames() {
+        reconcile(upgrade());
+        for (int i = 0; i < 10; i++) {
+            forge(withSpec("repositoryRef: {name: backups}, indices: [tiny]"));
+        }
+        assertThat(settle(upgrade()).upgrade().needsUser()).isTrue();
+        assertThat(status.message()).contains(snapshots.getFirst().getMetadata().getName());
+        assertThat(snapshots).hasSize(10);
+
+        snapshots.clear();
+        waitLong();
+        settle(upgrade());
+        assertThat(snapshots).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repositoryRef: {name: backups}, indices: [tiny]", "repositoryRef: {name: spare}"})
+    void otherSnapshotIsNotReportedAsTheWayBack(String spec) {
+        succeed();
+        withSpec(spec).accept(snapshots.getLast());
+        status = null;
+        settle(upgrade().version(NEW, NEW));
+        assertThat(status).isNull();
     }
 
     @ParameterizedTest
@@ -331,6 +502,28 @@ class UpgradeSnapshotPlannerTest {
                 .contains("says SnapshotLost");
     }
 
+    private static Named<Consumer<Snapshot>> forgery(String name, String spec) {
+        return Named.of(name, withSpec(spec));
+    }
+
+    private static Consumer<Snapshot> withSpec(String spec) {
+        return forged -> forged.setSpec(Serialization.unmarshal(spec.replace("}, ", "}\n"), SnapshotSpec.class));
+    }
+
+    private static void label(Snapshot snapshot, String key) {
+        snapshot.getMetadata().getLabels().put(key, "nightly");
+    }
+
+    /** Adds a Snapshot with the name and the labels of the next attempt. */
+    private Snapshot forge(Consumer<Snapshot> forgery) {
+        Snapshot forged = new UpgradeSnapshots(repositories, snapshots)
+                .next(upgrade().wanted(), Fixtures.UUID, status, "backups");
+        forged.getMetadata().setCreationTimestamp(NOW.toString());
+        forgery.accept(forged);
+        snapshots.add(forged);
+        return forged;
+    }
+
     private List<String> repositoriesOfAttempts() {
         return snapshots.stream()
                 .map(snapshot -> snapshot.getSpec().repositoryRef().name())
@@ -395,7 +588,7 @@ class UpgradeSnapshotPlannerTest {
         Plan plan = Planner.plan(
                 cluster,
                 scene.observe(),
-                Optional.of(new UpgradeSnapshots(repositories, snapshots)),
+                Optional.of(new UpgradeSnapshots(repositories, snapshots, schedules)),
                 List.of(),
                 NOW,
                 Set.of());
