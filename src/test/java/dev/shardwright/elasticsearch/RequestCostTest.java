@@ -46,7 +46,7 @@ class RequestCostTest extends OneDataServerTest {
             "/_cluster/state/((version|master_node|nodes|blocks|customs|routing_table),?)+(/" + NAME + ")?",
             "/_cluster/state/[a-z_,]+/no%23index",
             "/_nodes/([^/]+/)?((settings|jvm|plugins|http),?)+",
-            "/_nodes/(shutdown|_master|ingest:true|stats/fs)",
+            "/_nodes/(shutdown|_master|ingest:true|stats/fs|stats/repositories)",
             // Without a list of index metrics, each shard also looks at each of its fields for vectors and completions.
             "/_nodes/stats/indices[a-z_,]*/(?!.*(completion|vector|mappings|_all))[a-z_,]+",
             "/" + NAME + "/(_settings(/[^/]+)?|_alias|_count|_recovery|_stats/[a-z,]+)",

@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
+import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,6 +49,7 @@ public final class ClusterReadings {
     private final NodeSetups setups = new NodeSetups();
     private final RecoveryWatch recoveries = new RecoveryWatch();
     private final PollTimes times = new PollTimes();
+    private final CopyReadings copies = new CopyReadings();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
     private Optional<Read<ClusterView>> view = Optional.empty();
     private Optional<Details> details = Optional.empty();
@@ -133,6 +135,12 @@ public final class ClusterReadings {
                     FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
         setups.update(api, view.orElseThrow().value.nodes(), clock.instant());
+        copies.update(
+                view.orElseThrow().value.snapshots().stream()
+                        .map(SnapshotActivity::task)
+                        .toList(),
+                api::copied,
+                clock.instant());
         waitingShard.update(
                 api, health.orElseThrow().value, processes(view.orElseThrow().value), details, clock.instant());
         recoveries.update(api, health.orElseThrow().value, clock.instant());
@@ -192,7 +200,7 @@ public final class ClusterReadings {
                 details,
                 seen.writeBlocks(),
                 waitingShard.explanation(),
-                seen.snapshots(),
+                seen.snapshots().stream().map(one -> one.with(copies.last())).toList(),
                 recoveries.standsStill(),
                 times.pace()));
     }

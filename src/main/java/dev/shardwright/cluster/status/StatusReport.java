@@ -67,7 +67,8 @@ public final class StatusReport {
                 report.additions().recoveryPoint().orElse(null),
                 findings.toStatus(),
                 PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null,
-                report.plan().upgrade().status().orElse(null));
+                report.plan().upgrade().status().orElse(null),
+                report.plan().snapshots().progress());
     }
 
     /** After a step, the last message of the node is kept until shards and the voting configuration are read again. */

@@ -73,6 +73,11 @@ public interface ElasticsearchApi extends StateApi {
     /** Why a copy is not assigned, or does not leave a node that is being drained. */
     Reply<AllocationExplanation> explain(ShardCopy copy);
 
+    /** How much these snapshots and restores have copied. A task that has no counters is missing. */
+    default Reply<CopyCounters> copied(List<CopyCounters.Task> running) {
+        return Reply.answer(CopyCounters.NONE);
+    }
+
     /** Nodes that are registered to stop. */
     Reply<Shutdowns> shutdowns();
 

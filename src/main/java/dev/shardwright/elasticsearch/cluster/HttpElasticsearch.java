@@ -204,6 +204,11 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     }
 
     @Override
+    public Reply<CopyCounters> copied(List<CopyCounters.Task> running) {
+        return CopyCounters.read(running, client::ask);
+    }
+
+    @Override
     public Reply<Shutdowns> shutdowns() {
         return client.ask(ShutdownRequests.list());
     }

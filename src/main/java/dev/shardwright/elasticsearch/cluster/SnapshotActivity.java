@@ -12,18 +12,47 @@ import java.util.stream.Stream;
 /**
  * A snapshot or restore that runs, of any client.
  *
+ * @param repository the name of its repository
  * @param name the name of the snapshot
  * @param start when it began; empty for a restore
  * @param nodeIds the nodes that still copy shards; empty if any data node can be one of them
+ * @param copied its last counters; empty if they were not read
  */
 public record SnapshotActivity(
-        boolean isRestore, String name, Optional<Instant> start, int shards, int done, Optional<Set<String>> nodeIds) {
+        boolean isRestore,
+        String repository,
+        String name,
+        Optional<Instant> start,
+        int shards,
+        int done,
+        Optional<Set<String>> nodeIds,
+        Optional<CopyCounters.Copied> copied) {
     /** The fields of the part "customs" of the cluster state that are read. */
     static final String FILTER = "snapshots.snapshots.snapshot,snapshots.snapshots.start_time_millis,"
             + "snapshots.snapshots.shards.state,snapshots.snapshots.shards.node,"
+            + "snapshots.snapshots.repository,restore.snapshots.repository,"
             + "restore.snapshots.snapshot,restore.snapshots.shards.state";
 
     private static final Set<String> ENDED = Set.of("SUCCESS", "FAILED", "FAILURE", "MISSING");
+
+    /** One without a repository and without counters. */
+    public SnapshotActivity(
+            boolean isRestore,
+            String name,
+            Optional<Instant> start,
+            int shards,
+            int done,
+            Optional<Set<String>> nodeIds) {
+        this(isRestore, "", name, start, shards, done, nodeIds, Optional.empty());
+    }
+
+    public CopyCounters.Task task() {
+        return new CopyCounters.Task(isRestore, repository, name);
+    }
+
+    public SnapshotActivity with(CopyCounters counters) {
+        return new SnapshotActivity(isRestore, repository, name, start, shards, done, nodeIds, counters.of(task()));
+    }
 
     /** Whether it fails, or begins again, if this data node stops. */
     public boolean needs(String nodeId) {
@@ -36,7 +65,11 @@ public record SnapshotActivity(
 
     /** The filter removes a section without entries. */
     record Section(List<Entry> snapshots) {
-        record Entry(String snapshot, Optional<Long> startTimeMillis, Optional<List<Shard>> shards) {}
+        record Entry(
+                Optional<String> repository,
+                String snapshot,
+                Optional<Long> startTimeMillis,
+                Optional<List<Shard>> shards) {}
 
         record Shard(String state, Optional<JsonNode> node) {}
 
@@ -52,6 +85,7 @@ public record SnapshotActivity(
                         .toList();
                 return new SnapshotActivity(
                         isRestore,
+                        PlainText.of(entry.repository.orElse("")),
                         PlainText.of(entry.snapshot),
                         entry.startTimeMillis.map(Instant::ofEpochMilli),
                         all.size(),
@@ -59,7 +93,8 @@ public record SnapshotActivity(
                         nodes.stream().allMatch(Optional::isPresent)
                                 ? Optional.of(
                                         nodes.stream().flatMap(Optional::stream).collect(Collectors.toSet()))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        Optional.empty());
             });
         }
     }
