@@ -1581,6 +1581,24 @@ spec:
                               The time counts from here. Absent until then.
                             type: string
                         type: object
+                      silence:
+                        description: "Present while Elasticsearch runs in the pod,\
+                          \ but has stopped answering or has left the cluster. A change\
+                          \ that was pending then waits for the node."
+                        properties:
+                          generation:
+                            description: The generation of the spec at that time.
+                              Only a later one lets the operator replace the node.
+                            type: integer
+                          rolloutRestart:
+                            description: A digest of the last `kubectl rollout restart`
+                              of its pool before that time. Only a later one lets
+                              the operator replace the node. Absent if there was none.
+                            type: string
+                          since:
+                            description: When the operator first noticed it.
+                            type: string
+                        type: object
                       state:
                         description: "State of the node: Absent, Scheduling, Starting,\
                           \ Joining, Unready (Elasticsearch is ready, but another\

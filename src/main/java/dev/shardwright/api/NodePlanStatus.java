@@ -30,7 +30,12 @@ public record NodePlanStatus(
 
         @JsonPropertyDescription("How far the node is with spec.update.minReadySeconds. Absent unless it has a change"
                 + " that other nodes do not have yet.")
-        ReadyTimeStatus readyTime) {
+        ReadyTimeStatus readyTime,
+
+        @JsonPropertyDescription(
+                "Present while Elasticsearch runs in the pod, but has stopped answering or has left the"
+                        + " cluster. A change that was pending then waits for the node.")
+        SilenceStatus silence) {
 
     public enum Intent {
         Keep,

@@ -286,7 +286,7 @@ class OwnedSettingsTest extends OperatorTest {
                     s.nodes(),
                     s.waitingFor(),
                     s.bootstrap(),
-                    List.of(new NodePlanStatus(cluster + "-data-0", null, "Member", null, null, null, null)),
+                    List.of(new NodePlanStatus(cluster + "-data-0", null, "Member", null, null, null, null, null)),
                     List.of(),
                     s.autoscaling(),
                     s.certificates(),

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
@@ -135,6 +136,10 @@ public final class Fixtures {
 
     /** Like {@link #formed}, with the version that the nodes run. */
     public static ElasticCluster formedOf(ElasticCluster cluster, String version) {
+        return formedOf(cluster, version, List.of());
+    }
+
+    static ElasticCluster formedOf(ElasticCluster cluster, String version, List<NodePlanStatus> plan) {
         cluster.setStatus(new ElasticClusterStatus(
                 1L,
                 "green",
@@ -143,7 +148,7 @@ public final class Fixtures {
                 "5/5",
                 null,
                 new BootstrapStatus(BootstrapStatus.State.Complete, MASTERS, "2026-04-01T00:00:00Z"),
-                List.of(),
+                plan,
                 List.of(),
                 List.of(),
                 List.of(),

@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -42,6 +43,8 @@ public final class Scene {
     private String runningVersion = "8.19.21";
     private String wantedVersion = "8.19.21";
     private boolean formed = true;
+    private List<NodePlanStatus> storedPlan = List.of();
+    private long edits;
     private final List<Consumer<Answer>> answerChanges = new ArrayList<>();
     private Optional<ElasticsearchFacts> facts = Optional.empty();
     private Optional<ElasticsearchFacts.PollFailure> failure = Optional.empty();
@@ -203,9 +206,24 @@ public final class Scene {
         return this;
     }
 
+    /** The status has the plan of a reconcile of this scene, as it is so far, some seconds ago. */
+    public Scene reconciledBefore(int seconds) {
+        storedPlan = Planner.plan(wanted(), observe(), Fixtures.NOW.minusSeconds(seconds)).nodes().stream()
+                .map(NodePlan::toStatus)
+                .toList();
+        return this;
+    }
+
+    /** The spec gets a new generation. */
+    public Scene edited() {
+        edits++;
+        return this;
+    }
+
     public ElasticCluster wanted() {
         ElasticCluster cluster = Fixtures.cluster("version: " + wantedVersion + "\n" + wantedPools + wantedMore);
-        return formed ? Fixtures.formedOf(cluster, runningVersion) : cluster;
+        cluster.getMetadata().setGeneration(cluster.getMetadata().getGeneration() + edits);
+        return formed ? Fixtures.formedOf(cluster, runningVersion, storedPlan) : cluster;
     }
 
     private ElasticCluster running() {

@@ -9,10 +9,11 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.OwnAnswer;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.NodeHealth;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Scenes in which one node was asked at its own address. */
+/** Scenes in which nodes were asked at their own addresses. */
 public final class SickScene {
     public static final String NODE = "es-all-0";
 
@@ -39,12 +40,26 @@ public final class SickScene {
 
     /** The node has given this result for so many seconds. */
     public static Scene answering(Scene scene, NodeHealth.State state, int seconds) {
-        return answering(scene, new OwnAnswer(new NodeHealth(state), NOW.minusSeconds(seconds), NOW));
+        return answering(scene, NODE, state, seconds);
+    }
+
+    public static Scene answering(Scene scene, String node, NodeHealth.State state, int seconds) {
+        return answering(scene, node, new OwnAnswer(new NodeHealth(state), NOW.minusSeconds(seconds), NOW));
     }
 
     public static Scene answering(Scene scene, OwnAnswer answer) {
+        return answering(scene, NODE, answer);
+    }
+
+    private static Scene answering(Scene scene, String node, OwnAnswer answer) {
         Observation seen = scene.observe();
-        NodeProcess process = seen.pod(NODE).flatMap(NodeProcess::of).orElseThrow();
-        return scene.facts(seen.elasticsearch().withOwnAnswers(Map.of(process, answer)));
+        Map<NodeProcess, OwnAnswer> answers = new HashMap<>(seen.elasticsearch().ownAnswers());
+        answers.put(seen.pod(node).flatMap(NodeProcess::of).orElseThrow(), answer);
+        return scene.facts(seen.elasticsearch().withOwnAnswers(answers));
+    }
+
+    /** The operator has noticed the state of the nodes a minute ago, and then a user has changed the spec of all. */
+    public static Scene thenChanged(Scene scene) {
+        return scene.reconciledBefore(60).changed().edited();
     }
 }

@@ -157,6 +157,12 @@ public record NodeCondition(State state, String message) {
 
     /** Whether the container that runs now has been ready, or has opened its HTTP port. */
     public static boolean hasEndedItsStart(Pod pod, ElasticsearchFacts facts) {
+        return hasServed(pod)
+                || facts.ownAnswerOf(pod).filter(OwnAnswer::hasOpenPort).isPresent();
+    }
+
+    /** Whether the container that runs now has been ready. */
+    public static boolean hasServed(Pod pod) {
         boolean isFirstRun = elasticsearchStatus(pod)
                 .map(ContainerStatus::getRestartCount)
                 .filter(restarts -> restarts > 0)
@@ -166,8 +172,7 @@ public record NodeCondition(State state, String message) {
                 || elasticsearch(pod)
                         .map(ContainerState::getRunning)
                         .filter(running -> wasReady(pod, running))
-                        .isPresent()
-                || facts.ownAnswerOf(pod).filter(OwnAnswer::hasOpenPort).isPresent();
+                        .isPresent();
     }
 
     /** When the status of a condition of the pod last changed. */

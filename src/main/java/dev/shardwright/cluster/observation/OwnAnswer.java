@@ -13,7 +13,7 @@ import java.time.Instant;
  */
 public record OwnAnswer(NodeHealth health, Instant since, Instant at) {
     /** This is longer than an election, and than the 30 seconds after which a master removes a silent node. */
-    private static final Duration LASTING = Duration.ofSeconds(45);
+    public static final Duration LASTING = Duration.ofSeconds(45);
 
     public State state() {
         return health.state();
@@ -22,6 +22,11 @@ public record OwnAnswer(NodeHealth health, Instant since, Instant at) {
     /** Whether the node has given this result for so long that it is no short interruption. */
     public boolean lasts() {
         return !at.isBefore(since.plus(LASTING));
+    }
+
+    /** Whether the node answers, and reports no fault of its own. */
+    public boolean isSound() {
+        return state() == State.ANSWERS || state() == State.NO_MASTER;
     }
 
     /** Whether the HTTP port is known to be open, so that the start of the node is over. */

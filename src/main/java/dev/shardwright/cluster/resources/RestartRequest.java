@@ -31,6 +31,11 @@ public final class RestartRequest {
                 && !cluster.getSpec().metadata().annotations().containsKey(KEY);
     }
 
+    /** The value of the last request for a StatefulSet; empty if there was none. */
+    public static Optional<String> last(StatefulSet set) {
+        return in(set.getSpec().getTemplate());
+    }
+
     /** The value of {@link Labels#IGNORED_RESTART} for an existing StatefulSet. It never changes. */
     public static String ignored(StatefulSet set) {
         return Labels.annotation(set, Labels.IGNORED_RESTART)

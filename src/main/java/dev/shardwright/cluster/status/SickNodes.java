@@ -92,11 +92,17 @@ final class SickNodes {
             case VOLUME_FAILS ->
                 "A new pod mounts a network volume again. Repair a local disk on its host first. "
                         + restart(node, "", report);
-            case HANGS -> "It hangs, and serves nothing. " + restart(node, soon, report);
+            case HANGS -> "It hangs or pauses, and serves nothing. " + nextStep(node) + restart(node, soon, report);
             case MAY_HANG ->
                 "The probe of its pod does not notice a hang. If the node answers your applications, check the network"
                         + " of the operator. Otherwise it hangs. " + restart(node, soon, report);
         };
+    }
+
+    private static String nextStep(NodePlan node) {
+        return node.view().restart().isPresent() && node.view().idle()
+                ? "The operator replaces it when status.plan shows no rule for it. Or do it yourself. "
+                : "A pause ends by itself, so the operator does not restart it. A hang needs you. ";
     }
 
     /**

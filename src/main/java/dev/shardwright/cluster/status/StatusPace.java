@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.kubernetes.status.StatusGate;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -78,6 +80,10 @@ public final class StatusPace {
                                 status.recoveryPoint().outcome(),
                                 status.recoveryPoint().snapshot()),
                 status.trials(),
+                status.plan().stream()
+                        .map(NodePlanStatus::silence)
+                        .filter(Objects::nonNull)
+                        .toList(),
                 status.autoscaling().stream()
                         .map(pool -> Arrays.<Object>asList(pool.pool(), pool.replicas(), pool.storage()))
                         .toList(),

@@ -83,7 +83,9 @@ public final class StatusReport {
                     boolean temporary = reading && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown));
                     return Optional.ofNullable(temporary ? reported.get(node.node()) : null)
                             .filter(entry -> entry.intent() == node.intent()
-                                    && entry.state().equals(node.state().name()))
+                                    && entry.state().equals(node.state().name())
+                                    && Objects.equals(
+                                            entry.silence(), node.toStatus().silence()))
                             .orElseGet(node::toStatus);
                 })
                 .toList();

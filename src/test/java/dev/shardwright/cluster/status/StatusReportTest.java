@@ -59,8 +59,8 @@ class StatusReportTest {
         assertThat(status.bootstrap())
                 .isEqualTo(new BootstrapStatus(BootstrapStatus.State.Complete, MASTERS, "2026-04-01T00:00:00Z"));
         assertThat(status.plan())
-                .containsOnlyOnce(
-                        new NodePlanStatus("es-data-1", NodePlanStatus.Intent.Keep, "Member", null, null, null, null));
+                .containsOnlyOnce(new NodePlanStatus(
+                        "es-data-1", NodePlanStatus.Intent.Keep, "Member", null, null, null, null, null));
     }
 
     @Test

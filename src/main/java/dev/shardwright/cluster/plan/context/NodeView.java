@@ -5,6 +5,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.cluster.resources.ChangedField;
 import dev.shardwright.cluster.resources.ReadinessProbe;
 import dev.shardwright.elasticsearch.cluster.Roles;
@@ -33,9 +34,9 @@ import java.util.Set;
  * @param shutdown its shutdown registration, by the operator or another client; empty if it has none, if Elasticsearch
  *     does not list the node, or if the registrations were not read
  * @param zone its zone; empty if the spec has no zones
- * @param idle whether Elasticsearch does not run in its pod and will not start there without a change, or serves nothing.
- *     For a node that
- *     must be removed, also whether it never ran
+ * @param silence present while Elasticsearch runs in its pod, but has stopped serving
+ * @param idle whether Elasticsearch does not run in its pod and will not start there without a change, or is silent and may be
+ *     replaced. For a node that must be removed, whether it never ran
  */
 public record NodeView(
         String name,
@@ -51,6 +52,7 @@ public record NodeView(
         Optional<ElasticsearchFacts.Node> member,
         Optional<Shutdowns.Entry> shutdown,
         Optional<String> zone,
+        Optional<Silence> silence,
         boolean idle) {
     public boolean is(Intent wanted) {
         return intent == wanted;

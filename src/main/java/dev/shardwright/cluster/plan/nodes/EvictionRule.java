@@ -8,6 +8,7 @@ import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UsableFacts;
+import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
@@ -74,7 +75,7 @@ public final class EvictionRule {
         return plan.view().pod().isPresent() && plan.isAboutToStop();
     }
 
-    /** The nodes in whose pods Elasticsearch has run, and now crashes or stays outside of the cluster. */
+    /** The nodes in whose pods Elasticsearch has run, and now crashes or cannot join. A silence alone does not count. */
     public static Set<String> down(PlanContext s) {
         return s.nodes().stream()
                 .filter(node -> node.pod()
@@ -93,6 +94,9 @@ public final class EvictionRule {
         boolean hasMaster = UsableFacts.fresh(s.seen().elasticsearch(), s.now())
                 .flatMap(ElasticsearchFacts.Known::masterNode)
                 .isPresent();
+        if (node.silence().isPresent()) {
+            return hasMaster && SickNodeRule.hasLostHostOrVolume(pod, s.seen().elasticsearch(), s.now());
+        }
         return StuckPods.isLate(pod, s.now()) ? hasMaster : startsAgainAfterCrash(pod);
     }
 

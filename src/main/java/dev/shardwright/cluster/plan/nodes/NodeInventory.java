@@ -15,6 +15,7 @@ import dev.shardwright.cluster.plan.context.RestartReason;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
 import dev.shardwright.cluster.plan.context.UsableFacts;
 import dev.shardwright.cluster.plan.problems.SickNodeRule;
+import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
 import dev.shardwright.cluster.resources.ChangedField;
@@ -32,6 +33,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -126,7 +128,8 @@ public final class NodeInventory {
         Optional<RestartReason> restart = pod.flatMap(p -> restart(pool, p, claim));
         Intent intent = intent(spec, ordinal, pod, restart);
         Set<String> roles = roles(pod, claim, spec, member);
-        boolean idle = isIdle(intent, pod, claim, member);
+        Optional<Silence> silence = pod.flatMap(p -> Silence.of(p, masterLacks(p), cluster, seen, now));
+        boolean idle = isIdle(intent, pod, claim, member, silence);
         return new NodeView(
                 name,
                 pool,
@@ -141,6 +144,7 @@ public final class NodeInventory {
                 member,
                 member.flatMap(this::shutdown),
                 zone(pod),
+                silence,
                 idle);
     }
 
@@ -247,28 +251,43 @@ public final class NodeInventory {
         return pod.map(p -> p.getSpec().getNodeName()).map(seen.zones()::get);
     }
 
+    /** A pod that has become ready since the last answer has joined meanwhile. Kubernetes has no fractions of a second. */
+    private boolean masterLacks(Pod pod) {
+        if (!hasFreshFacts || seen.elasticsearch().lists(pod)) {
+            return false;
+        }
+        Instant asked = seen.elasticsearch().known().orElseThrow().at().truncatedTo(ChronoUnit.SECONDS);
+        return NodeCondition.of(pod).state() != State.Member
+                || NodeCondition.changed("Ready", pod).map(asked::isAfter).orElse(true);
+    }
+
     private boolean isIdle(
             Intent intent,
             Optional<Pod> pod,
             Optional<PersistentVolumeClaim> claim,
-            Optional<ElasticsearchFacts.Node> member) {
-        Optional<Set<String>> names = members.map(Map::keySet);
+            Optional<ElasticsearchFacts.Node> member,
+            Optional<Silence> silence) {
         return switch (intent) {
             case Restart ->
-                StuckPods.check(pod.orElseThrow(), names, hasFreshFacts ? names : Optional.empty(), now)
-                        || SickNodeRule.allowsRestart(
-                                pod.orElseThrow(),
-                                cluster.getSpec().version(),
-                                claim.filter(c -> VolumeResize.isDue(pod.orElseThrow(), c, now))
-                                        .isPresent(),
-                                seen.elasticsearch(),
-                                now)
-                        || VersionBarrier.needsUpgradeToJoin(
-                                pod.orElseThrow(), cluster.getSpec().version(), seen, now);
+                silence.isPresent()
+                        ? mayBeReplaced(pod.orElseThrow(), silence.get(), claim)
+                        : cannotJoin(pod.orElseThrow());
             // The node was never a member, according to its volume claim, its pod and Elasticsearch.
             case Remove -> claim.filter(VolumeClaims::isLabelled).isEmpty() && member.isEmpty() && neverRan(pod, claim);
             default -> true;
         };
+    }
+
+    private boolean mayBeReplaced(Pod pod, Silence silence, Optional<PersistentVolumeClaim> claim) {
+        boolean growsVolume = claim.filter(c -> VolumeResize.isDue(pod, c, now)).isPresent();
+        return SickNodeRule.allowsRestart(
+                pod, silence, masterLacks(pod), cluster.getSpec().version(), growsVolume, seen.elasticsearch(), now);
+    }
+
+    private boolean cannotJoin(Pod pod) {
+        Optional<Set<String>> names = members.map(Map::keySet);
+        return StuckPods.check(pod, names, hasFreshFacts ? names : Optional.empty(), now)
+                || VersionBarrier.needsUpgradeToJoin(pod, cluster.getSpec().version(), seen, now);
     }
 
     /** Without a pod this is unknown, unless no pod ever mounted the volume. */

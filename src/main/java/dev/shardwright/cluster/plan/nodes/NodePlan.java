@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.nodes;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.ReadyTime;
 import java.util.List;
@@ -92,6 +93,7 @@ public record NodePlan(
                 blockedBy.map(NodeRule::name).orElse(null),
                 message.isEmpty() ? null : message,
                 replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null,
-                readyTime.map(ReadyTime::toStatus).orElse(null));
+                readyTime.map(ReadyTime::toStatus).orElse(null),
+                view.silence().map(Silence::toStatus).orElse(null));
     }
 }

@@ -5,6 +5,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.elasticsearch.ElasticVersion;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -36,13 +37,21 @@ final class VersionBarrier {
                 .filter(other -> other.getMetadata().getLabels().containsKey(Labels.MASTER_ELIGIBLE))
                 .toList();
         List<Pod> waiting = masters.stream()
-                .filter(other ->
-                        NodeCondition.of(other).state() == NodeCondition.State.Joining && StuckPods.isLate(other, now))
+                .filter(other -> StuckPods.isLate(other, now) && looksForMaster(other, seen))
                 .toList();
         return waiting.contains(pod)
                 && 2 * waiting.size() > masters.size()
                 && waiting.stream().anyMatch(other -> Observation.versionOf(other.getMetadata())
                         .equals(wanted));
+    }
+
+    /** A node that is silent, has just woken or still starts has not been refused. */
+    private static boolean looksForMaster(Pod pod, Observation seen) {
+        return NodeCondition.of(pod).state() == NodeCondition.State.Joining
+                && seen.elasticsearch()
+                        .ownAnswerOf(pod)
+                        .filter(answer -> answer.state() == NodeHealth.State.NO_MASTER && answer.lasts())
+                        .isPresent();
     }
 
     private static boolean isEarlier(Pod pod, String wanted) {

@@ -213,6 +213,7 @@ final class ExpectedCluster {
                 Optional.of(member),
                 node.isRegisteredByOthers() ? node.shutdown() : Optional.empty(),
                 node.zone().or(() -> Optional.ofNullable(member.attributes().get(Awareness.ZONE))),
+                Optional.empty(),
                 restarts && node.idle());
         nodes.put(node.name(), started);
         if (!started.holdsShards()) {

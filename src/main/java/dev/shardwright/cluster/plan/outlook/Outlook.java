@@ -12,6 +12,7 @@ import dev.shardwright.cluster.plan.context.RestartReason;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.NodePlanner;
 import dev.shardwright.cluster.plan.nodes.PoolSizes;
+import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DrainRules;
 import dev.shardwright.cluster.plan.rules.NodeRule;
@@ -158,6 +159,9 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
                             SharesShardWithDownNode,
                             WouldLoseQuorum,
                             DataWouldBeLost -> true;
+                    case NodeSilent ->
+                        !node.idle()
+                                && node.silence().filter(Silence::isRequested).isEmpty();
                     case OtherMasterChanging ->
                         s.nodes().stream()
                                 .anyMatch(n ->

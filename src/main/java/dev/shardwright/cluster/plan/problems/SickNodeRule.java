@@ -11,9 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides whether a running node serves nothing, so that its restart takes nothing from clients. That the operator gets no
- * answer never proves it: the master or the kubelet must see the same. Neither does the lack of a master, because such a
- * node still answers searches, and would not after a restart.
+ * Decides what is wrong with a running node that serves nothing, and whether it may be replaced whatever the health of the
+ * cluster. That the operator gets no answer proves nothing: the master or the kubelet must see the same.
  */
 public final class SickNodeRule {
     /** A process that hangs does not react to SIGTERM, and would use all of the usual grace period. */
@@ -33,31 +32,49 @@ public final class SickNodeRule {
     private SickNodeRule() {}
 
     /**
-     * Whether a pending restart needs no master. A node with a full volume may not start again, and another version cannot
-     * be taken back.
+     * Whether the restart of a silent node may skip the rules for running nodes. This needs a fact, or a request that a user has
+     * made since. Without a master, the version must stay the same, because another one cannot be taken back.
      *
+     * @param masterLacksIt whether a current answer of a master does not list the node
      * @param version the version that the new pod would run
-     * @param growsVolume whether the restart lets the file system grow
+     * @param growsVolume whether the restart lets the file system grow. Otherwise a node with a full volume may not start again
      */
     public static boolean allowsRestart(
-            Pod pod, String version, boolean growsVolume, ElasticsearchFacts facts, Instant now) {
-        Optional<Fault> fault = fault(pod, facts, now);
-        if (fault.isEmpty() || !version.equals(Observation.versionOf(pod.getMetadata()))) {
+            Pod pod,
+            Silence silence,
+            boolean masterLacksIt,
+            String version,
+            boolean growsVolume,
+            ElasticsearchFacts facts,
+            Instant now) {
+        if (!masterLacksIt && !version.equals(Observation.versionOf(pod.getMetadata()))) {
             return false;
         }
-        return switch (fault.get()) {
-            case VOLUME_FAILS -> true;
-            case VOLUME_FULL -> growsVolume;
-            case HANGS -> facts.ownAnswerOf(pod).orElseThrow().lasts();
-            case MAY_HANG -> false;
-        };
+        Optional<Fault> fault = fault(pod, facts, now);
+        boolean isFact = fault.equals(Optional.of(Fault.VOLUME_FAILS))
+                || (fault.equals(Optional.of(Fault.VOLUME_FULL)) && growsVolume)
+                || (masterLacksIt && NodeCondition.isOnSilentHost(pod));
+        boolean hasJustWoken = facts.ownAnswerOf(pod)
+                .filter(answer -> answer.isSound() && !answer.lasts())
+                .isPresent();
+        boolean isConfirmed =
+                masterLacksIt ? !hasJustWoken && !now.isBefore(silence.lastsFrom()) : hangs(pod, facts, now);
+        return isFact || (silence.isRequested() && isConfirmed);
+    }
+
+    /** Whether Kubernetes reports the host of the node as lost, or the node itself reports that its volume has failed. */
+    public static boolean hasLostHostOrVolume(Pod pod, ElasticsearchFacts facts, Instant now) {
+        return NodeCondition.isOnSilentHost(pod) || fault(pod, facts, now).equals(Optional.of(Fault.VOLUME_FAILS));
     }
 
     /** The time that a node gets to stop; empty for the grace period of its pod. */
     public static Optional<Duration> gracePeriod(Pod pod, ElasticsearchFacts facts, Instant now) {
+        return hangs(pod, facts, now) ? Optional.of(GRACE_PERIOD_OF_HANG) : Optional.empty();
+    }
+
+    private static boolean hangs(Pod pod, ElasticsearchFacts facts, Instant now) {
         return fault(pod, facts, now).equals(Optional.of(Fault.HANGS))
-                ? Optional.of(GRACE_PERIOD_OF_HANG)
-                : Optional.empty();
+                && facts.ownAnswerOf(pod).orElseThrow().lasts();
     }
 
     /** Whether the fault is more than a short interruption. A node names its volume only after 30 seconds. */
@@ -67,14 +84,24 @@ public final class SickNodeRule {
 
     /** What is wrong with the node at this moment; empty if nothing is, or if it is not known. */
     public static Optional<Fault> fault(Pod pod, ElasticsearchFacts facts, Instant now) {
+        return facts.lists(pod) ? Optional.empty() : shownFault(pod, facts, now);
+    }
+
+    /** Whether the node's own answer shows a fault. A master goes on listing a silent node for half a minute. */
+    static boolean showsFault(Pod pod, ElasticsearchFacts facts, Instant now) {
+        return shownFault(pod, facts, now).isPresent();
+    }
+
+    private static Optional<Fault> shownFault(Pod pod, ElasticsearchFacts facts, Instant now) {
         Optional<OwnAnswer> answer =
                 facts.ownAnswerOf(pod).filter(last -> last.at().isAfter(now.minus(FRESH)));
-        if (answer.isEmpty() || facts.lists(pod) || NodeCondition.isOnSilentHost(pod)) {
+        if (answer.isEmpty() || NodeCondition.isOnSilentHost(pod)) {
             return Optional.empty();
         }
-        boolean masterLacksIt = facts.fresh(now, FRESH)
-                .flatMap(ElasticsearchFacts.Known::masterNode)
-                .isPresent();
+        boolean masterLacksIt = !facts.lists(pod)
+                && facts.fresh(now, FRESH)
+                        .flatMap(ElasticsearchFacts.Known::masterNode)
+                        .isPresent();
         boolean probeFails = NodeCondition.of(pod).state() == NodeCondition.State.Joining;
         return switch (answer.get().state()) {
             case VOLUME_FAILS -> Optional.of(Fault.VOLUME_FAILS);

@@ -27,7 +27,7 @@ public final class StuckPods {
 
     /**
      * Whether Elasticsearch does not run in a pod and will not start there without a change: it never started, it
-     * crashes repeatedly, or it runs outside of the cluster.
+     * crashes repeatedly, or it has never joined the cluster. Do not ask this about a node with a {@link Silence}.
      *
      * @param members the nodes that Elasticsearch lists; empty if it did not answer
      * @param membersNow the nodes that Elasticsearch lists; empty unless its answer is current

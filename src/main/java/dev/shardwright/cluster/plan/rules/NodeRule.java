@@ -42,6 +42,8 @@ public enum NodeRule {
     ClusterStateUnknown(Set.of(Restart, Remove), GeneralRules::clusterStateUnknown),
     /** A node that has just started must first join: the voting configuration and the shards do not include it yet. */
     NodeJoining(Set.of(Restart, Remove), GeneralRules::nodeJoining),
+    /** A node that is silent must come back, unless a fact or a later request lets it be replaced, one at a time. */
+    NodeSilent(Set.of(Restart), SilentNodeRule::nodeSilent),
 
     /** The last master-eligible node is never removed. */
     LastMaster(Set.of(Remove), RemovalRules::lastMaster),
@@ -140,6 +142,7 @@ public enum NodeRule {
                     SnapshotNotTaken,
                     MaxSurgeReached,
                     ClusterNotFormed,
+                    NodeSilent,
                     HigherOrdinalNotDraining,
                     HigherOrdinalNotRemoved,
                     StillInVotingConfiguration,

@@ -97,7 +97,10 @@ public final class RemovalRules {
                             ? moving + delay(node, shards, s, chosen)
                             : PendingStep.describe(s, NOT_DRAINED, "is about to be drained: " + left));
         }
-        return !node.holdsShards() || node.member().isEmpty() || s.isDraining(node)
+        if (node.member().isEmpty()) {
+            return SilentNodeRule.mayStillHaveShards(node);
+        }
+        return !node.holdsShards() || s.isDraining(node)
                 ? Optional.empty()
                 : Optional.of(PendingStep.describe(s, NOT_DRAINED, "is about to be drained"));
     }

@@ -107,8 +107,9 @@ class PoolSizesTest {
                 s.waitingFor(),
                 s.bootstrap(),
                 List.of(
-                        new NodePlanStatus("es-data-3", Intent.Remove, "Member", "NoRoomForShards", "", null, null),
-                        new NodePlanStatus("es-data-5", Intent.Create, "Absent", null, "", null, null)),
+                        new NodePlanStatus(
+                                "es-data-3", Intent.Remove, "Member", "NoRoomForShards", "", null, null, null),
+                        new NodePlanStatus("es-data-5", Intent.Create, "Absent", null, "", null, null, null)),
                 List.of(),
                 s.autoscaling(),
                 s.certificates(),

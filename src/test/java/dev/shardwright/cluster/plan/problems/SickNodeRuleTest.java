@@ -5,6 +5,7 @@ import static dev.shardwright.cluster.SickScene.NODE;
 import static dev.shardwright.cluster.SickScene.alone;
 import static dev.shardwright.cluster.SickScene.answering;
 import static dev.shardwright.cluster.SickScene.dropped;
+import static dev.shardwright.cluster.SickScene.thenChanged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.Scene;
@@ -26,7 +27,7 @@ class SickNodeRuleTest {
         Scene scene = answering(alone(FailureKind.NO_MASTER), state, 50);
 
         assertThat(scene.replaced()).isEmpty();
-        assertThat(scene.changed().replaced()).containsExactly(NODE);
+        assertThat(thenChanged(scene).replaced()).containsExactly(NODE);
     }
 
     @ParameterizedTest
@@ -78,15 +79,14 @@ class SickNodeRuleTest {
         Scene dropped = dropped().pod(NODE, pod -> pod.ready().probedByPort());
 
         assertWaits(answering(unknown, State.SILENT, 600));
-        assertThat(answering(dropped, State.SILENT, 50).changed().replaced()).containsExactly(NODE);
+        assertThat(thenChanged(answering(dropped, State.SILENT, 50)).replaced()).containsExactly(NODE);
     }
 
     @Test
     void nodeThatTheMasterListsMayServe() {
         Scene listed = Scene.running("all 3 master,data").pod(NODE, SickScene::noLongerReady);
 
-        assertThat(answering(listed, State.SILENT, 600)
-                        .changed()
+        assertThat(thenChanged(answering(listed, State.SILENT, 600))
                         .node(NODE)
                         .view()
                         .idle())
@@ -107,7 +107,7 @@ class SickNodeRuleTest {
     }
 
     private static ReplacePod deletion(State state) {
-        return answering(dropped(), state, 50).changed().plan().actions().stream()
+        return thenChanged(answering(dropped(), state, 50)).plan().actions().stream()
                 .filter(ReplacePod.class::isInstance)
                 .map(ReplacePod.class::cast)
                 .findFirst()
@@ -115,6 +115,6 @@ class SickNodeRuleTest {
     }
 
     private static void assertWaits(Scene scene) {
-        assertThat(scene.changed().blockedBy(NODE)).contains(NodeRule.ClusterStateUnknown);
+        assertThat(thenChanged(scene).blockedBy(NODE)).contains(NodeRule.ClusterStateUnknown);
     }
 }

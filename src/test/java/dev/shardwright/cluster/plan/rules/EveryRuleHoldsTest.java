@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
@@ -62,6 +63,11 @@ class EveryRuleHoldsTest {
                                 .away("es-old-0")
                                 .answers(a -> a.detailsAge(null)),
                         "es-old-0"));
+        cases.put(
+                NodeRule.NodeSilent,
+                new Case(
+                        restart().pod("es-data-2", SickScene::noLongerReady).answers(a -> a.without("es-data-2")),
+                        "es-data-2"));
         cases.put(
                 NodeRule.NodeJoining,
                 new Case(

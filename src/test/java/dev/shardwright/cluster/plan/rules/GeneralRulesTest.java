@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that apply to every change. */
 class GeneralRulesTest {
@@ -239,11 +238,10 @@ class GeneralRulesTest {
         assertThat(scene.sizes()).containsEntry("data", 3);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void waitForAJoiningNodeEndsAfterTwoMinutes(boolean ready) {
+    @Test
+    void waitForANodeThatHasNeverJoinedEndsAfterTwoMinutes() {
         for (String since : List.of("2026-05-01T11:57:59Z", "2026-05-01T10:00:00Z")) {
-            UnaryOperator<Pods> late = p -> ready ? p.readySince(since) : p.runningSince(since);
+            UnaryOperator<Pods> late = p -> p.runningSince(since);
             assertThat(removal()
                             .pod("es-data-2", late)
                             .answers(a -> a.without("es-data-2"))

@@ -103,7 +103,8 @@ class MinReadyRuleTest {
         Scene scene = changing("").pod(NEXT, pod -> pod.running().condition("Ready", "False", "2026-05-01T11:59:00Z"));
         assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
         scene.answers(a -> a.without(NEXT)).pod("es-master-0", pod -> pod.readySince("2026-05-01T11:59:50Z"));
-        assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
+        assertThat(scene.blockedBy(NEXT)).contains(NodeRule.NodeSilent);
+        assertThat(scene.reconciledBefore(60).edited().blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
     }
 
     @Test
@@ -132,7 +133,10 @@ class MinReadyRuleTest {
                         changing("").pod(NEXT, pod -> pod.crashing(1, "Error", "failed")),
                         changing("").pod(NEXT, pod -> pod.readyBesideBrokenHelper()),
                         changing("").pod(NEXT, pod -> pod.running().condition("Ready", "False", READY)),
-                        changing("").answers(a -> a.without(NEXT)),
+                        changing("")
+                                .answers(a -> a.without(NEXT))
+                                .reconciledBefore(60)
+                                .edited(),
                         changing("").answers(a -> a.shards("logs/0: es-data-0 !es-data-1")),
                         changing("ignoreRules: [ClusterNotHealthy]").answers(a -> a.shards("logs/0: -")),
                         changing("").world(world -> world.deleteClaim(NEXT))))

@@ -1,0 +1,79 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.problems.Silence;
+import dev.shardwright.kubernetes.Timestamps;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Slow is not dead. A change that was pending when a node fell silent waits for that node. The silent nodes that a fact or a
+ * later request has made idle are replaced one at a time, because the others may come back meanwhile.
+ */
+final class SilentNodeRule {
+
+    private SilentNodeRule() {}
+
+    static Optional<String> nodeSilent(NodeView node, PlanContext s, PlannedChanges chosen) {
+        // While the master lists the node, its shards are known, and the other rules decide.
+        if (node.silence().isEmpty() || node.member().isPresent()) {
+            return Optional.empty();
+        }
+        Silence silence = node.silence().get();
+        if (node.idle()) {
+            return s.nodes().stream()
+                    .filter(other -> !other.equals(node))
+                    .filter(other -> chosen.isRestarting(other) || isBeingReplaced(other, node, s))
+                    .findFirst()
+                    .map(other -> "waits for " + other.name() + " to start: silent nodes are replaced one at a time");
+        }
+        return Optional.of(
+                silence.isRequested()
+                        ? describe(silence) + ", and is replaced as requested if that lasts"
+                        : waitsForReturn(silence));
+    }
+
+    /** Elasticsearch lists no shard on a node that has left, so it would pass for drained. */
+    static Optional<String> mayStillHaveShards(NodeView node) {
+        return node.silence()
+                .filter(silence -> node.is(Intent.Remove) && node.holdsShards() && !silence.isRequested())
+                .map(SilentNodeRule::waitsForReturn);
+    }
+
+    private static String waitsForReturn(Silence silence) {
+        return describe(silence) + ", and may only be slow: waits until it is back, or until you edit the spec again";
+    }
+
+    private static String describe(Silence silence) {
+        return "has been silent since " + Timestamps.text(silence.since());
+    }
+
+    /**
+     * Whether another former member stops, or has got a new pod since this node fell silent and has not started yet. It need not
+     * have joined: that can take the replacement of this node.
+     */
+    private static boolean isBeingReplaced(NodeView other, NodeView silent, PlanContext s) {
+        if (!other.hasBeenMember() || other.is(Intent.Remove)) {
+            return false;
+        }
+        if (other.pod().isEmpty()) {
+            return true;
+        }
+        if (other.condition().state() == NodeCondition.State.Leaving) {
+            // A pod on a lost host never stops, so it must not hold a node that can be replaced.
+            return !isOnLostHost(other) || isOnLostHost(silent);
+        }
+        Instant since = silent.silence().orElseThrow().since();
+        return !Timestamps.created(other.pod().get()).isBefore(since)
+                && other.member().isEmpty()
+                && !NodeCondition.hasEndedItsStart(other.pod().get(), s.seen().elasticsearch());
+    }
+
+    private static boolean isOnLostHost(NodeView node) {
+        return node.pod().filter(NodeCondition::isOnSilentHost).isPresent();
+    }
+}

@@ -1,0 +1,270 @@
+package dev.shardwright.cluster.plan.rules;
+
+import static dev.shardwright.cluster.Fixtures.NOW;
+import static dev.shardwright.cluster.SickScene.NODE;
+import static dev.shardwright.cluster.SickScene.alone;
+import static dev.shardwright.cluster.SickScene.answering;
+import static dev.shardwright.cluster.SickScene.dropped;
+import static dev.shardwright.cluster.SickScene.thenChanged;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.cluster.Pods;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.elasticsearch.answer.FailureKind;
+import dev.shardwright.elasticsearch.cluster.NodeHealth.State;
+import dev.shardwright.kubernetes.Labels;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SilentNodeRuleTest {
+
+    private static final String SECOND = "es-all-1";
+    private static final List<String> BOTH = List.of(NODE, SECOND);
+
+    @Test
+    void nodeThatTheMasterHasJustDroppedKeepsItsPod() {
+        Scene scene = dropped().answers(a -> a.shards("logs/0: -")).changed();
+
+        assertThat(scene.replaced()).isEmpty();
+        assertThat(scene.blockedBy(NODE)).contains(NodeRule.NodeSilent);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "VOLUME_FAILS", mode = EnumSource.Mode.EXCLUDE)
+    void pendingChangeWaitsForAnHourOfSilence(State state) {
+        Scene scene = answering(dropped(), state, 3000).changed().reconciledBefore(3000);
+
+        assertThat(scene.replaced()).isEmpty();
+        assertThat(scene.node(NODE).message()).contains("has been silent since " + NOW.minusSeconds(3000));
+    }
+
+    @Test
+    void pendingChangeWaitsAlthoughAnEarlierProbeKeepsThePodReady() {
+        Scene scene = dropped().pod(NODE, pod -> pod.ready().probedByPort());
+
+        assertThat(answering(scene, State.SILENT, 600)
+                        .changed()
+                        .reconciledBefore(600)
+                        .replaced())
+                .isEmpty();
+    }
+
+    @Test
+    void pendingChangeWaitsForANodeWhoseSidecarWasNeverReady() {
+        Scene scene = dropped().pod(NODE, pod -> pod.running().brokenHelper());
+
+        assertThat(answering(scene, State.SILENT, 10).changed().replaced()).isEmpty();
+    }
+
+    @Test
+    void pendingChangeDeletesNoPodWhileAllNodesPause() {
+        assertThat(bothSilent().changed().reconciledBefore(600).replaced()).isEmpty();
+    }
+
+    @Test
+    void pendingRemovalWaitsForTheDrain() {
+        Scene scene = Scene.running("master 1 master", "all 3 data")
+                .wants("master 1 master", "all 2 data")
+                .pod("es-all-2", SickScene::noLongerReady)
+                .answers(a -> a.without("es-all-2").draining("es-all-2"))
+                .reconciledBefore(60);
+
+        assertThat(scene.blockedBy("es-all-2")).contains(NodeRule.DrainInProgress);
+        assertThat(scene.sizes()).containsEntry("all", 3);
+        assertThat(scene.edited().sizes()).containsEntry("all", 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "UNREACHABLE", "NO_MASTER", "CLOSED"})
+    void laterEditReplacesTheNodeWithTheOnlyCopy(State state) {
+        Scene scene = answering(dropped().answers(a -> a.shards("logs/0: -")), state, 60);
+
+        assertThat(thenChanged(scene).replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void laterRolloutRestartReplacesTheNodeButAnEarlierOneDoesNot() {
+        Scene scene =
+                restartedAt(answering(dropped(), State.SILENT, 60), "earlier").reconciledBefore(60);
+
+        assertThat(scene.blockedBy(NODE)).contains(NodeRule.NodeSilent);
+        assertThat(restartedAt(scene, "later").replaced()).containsExactly(NODE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SILENT, 20, 20", "NO_MASTER, 5, 600", "ANSWERS, 5, 600"})
+    void requestDoesNotHitAShortPauseOrANodeThatHasJustWoken(State state, int answerAge, int silenceAge) {
+        Scene scene = answering(dropped(), state, answerAge).reconciledBefore(silenceAge);
+
+        assertThat(scene.changed().edited().replaced()).isEmpty();
+    }
+
+    @Test
+    void nodeThatHasBecomeReadySinceTheLastAnswerIsNotSilent() {
+        UnaryOperator<Pods> ready = pod -> pod.running().condition("Ready", "True", NOW.toString());
+        Scene requested = thenChanged(dropped());
+
+        assertThat(dropped().pod(NODE, ready).node(NODE).toStatus().silence()).isNull();
+        assertThat(requested.pod(NODE, ready).replaced()).isEmpty();
+    }
+
+    @Test
+    void requestEndsWithItsSilence() {
+        Scene scene = thenChanged(answering(dropped(), State.SILENT, 60));
+        ElasticsearchFacts silent = scene.observe().elasticsearch();
+
+        scene.facts(Scene.running("master 1 master", "all 2 data").observe().elasticsearch())
+                .reconciledBefore(55);
+        assertThat(scene.node(NODE).toStatus().silence()).isNull();
+
+        assertThat(scene.facts(silent).reconciledBefore(50).replaced()).isEmpty();
+    }
+
+    @Test
+    void requestDoesNotApplyToTheNextRunOfTheContainer() {
+        Scene scene = answering(dropped(), State.SILENT, 600)
+                .reconciledBefore(600)
+                .changed()
+                .edited();
+        scene.pod(NODE, pod -> pod.readySince(NOW.minusSeconds(300).toString()).probedByPort());
+
+        assertThat(answering(scene, State.SILENT, 60).replaced()).isEmpty();
+    }
+
+    @Test
+    void requestSurvivesARestartOfTheOperator() {
+        Scene scene = thenChanged(answering(dropped(), State.SILENT, 60));
+        ElasticsearchFacts silent = scene.observe().elasticsearch();
+
+        scene.facts(ElasticsearchFacts.NONE).reconciledBefore(5);
+
+        assertThat(scene.replaced()).isEmpty();
+        assertThat(scene.facts(silent).replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void withoutItsStatusTheResourceHasNoRequest() {
+        assertThat(answering(dropped(), State.SILENT, 600).changed().edited().replaced())
+                .isEmpty();
+    }
+
+    @Test
+    void requestReplacesOneSilentNodeWhateverMaxUnavailableAllows() {
+        Scene scene = thenChanged(bothSilent().with("update: {maxUnavailable: 2, trial: Never}"));
+
+        assertThat(scene.replaced()).containsExactly(SECOND);
+        assertThat(scene.node(NODE).message()).contains("waits for " + SECOND, "one at a time");
+    }
+
+    @Test
+    void nextNodeWaitsUntilTheReplacedOneHasStartedButNotUntilItHasJoined() {
+        Scene scene = thenChanged(bothSilent());
+
+        assertThat(scene.pod(SECOND, pod -> pod.running().leaving()).replaced()).isEmpty();
+        scene.current(SECOND);
+        assertThat(scene.pod(SECOND, isNew(pod -> pod)).replaced()).isEmpty();
+        assertThat(scene.pod(SECOND, isNew(pod -> pod.crashing(1, "Error", "bad")))
+                        .replaced())
+                .isEmpty();
+        scene.pod(SECOND, isNew(pod -> pod.runningSince(NOW.minusSeconds(15).toString())));
+        assertThat(answering(scene, SECOND, State.CLOSED, 10).replaced()).isEmpty();
+        assertThat(answering(scene, SECOND, State.NO_MASTER, 0).replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void nextNodeWaitsWhileTheReplacedOneHasNoPod() {
+        assertThat(thenChanged(bothSilent()).podless(SECOND).replaced()).isEmpty();
+    }
+
+    @Test
+    void nodeThatWakesMeanwhileIsJudgedAgain() {
+        Scene scene = thenChanged(bothSilent()).current(SECOND).pod(SECOND, Pods::ready);
+        answering(scene, State.NO_MASTER, 50).reconciledBefore(1);
+        assertThat(scene.replaced()).isEmpty();
+
+        // A master is elected, and the node has not found it yet.
+        scene.facts(Scene.running("all 2 master,data")
+                .answers(a -> a.without(NODE).master(SECOND))
+                .observe()
+                .elasticsearch());
+        assertThat(answering(scene, State.NO_MASTER, 50).replaced()).isEmpty();
+    }
+
+    @Test
+    void nodeThatWasDownBeforeDoesNotHoldTheCure() {
+        Scene scene = dropped()
+                .answers(a -> a.without(SECOND))
+                .current(SECOND)
+                .pod(SECOND, pod -> pod.unschedulable("no host"));
+
+        assertThat(thenChanged(answering(scene, State.SILENT, 60)).replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void failedVolumesNeedNoRequestAndAreReplacedOneAtATime() {
+        Scene scene = bothSilent();
+        BOTH.forEach(node -> answering(scene, node, State.VOLUME_FAILS, 0));
+
+        assertThat(scene.changed().replaced()).containsExactly(SECOND);
+    }
+
+    @Test
+    void lostHostNeedsNoRequest() {
+        Scene scene = dropped().pod(NODE, SilentNodeRuleTest::onLostHost);
+
+        assertThat(scene.changed().replaced()).containsExactly(NODE);
+        assertThat(scene.plan().down()).containsExactly(NODE);
+    }
+
+    @Test
+    void podThatCannotStopOnALostHostDoesNotHoldTheCure() {
+        Scene scene = dropped().answers(a -> a.without(SECOND)).pod(SECOND, pod -> onLostHost(pod)
+                .leaving());
+
+        assertThat(thenChanged(answering(scene, State.SILENT, 60)).replaced()).containsExactly(NODE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "VOLUME_FAILS", mode = EnumSource.Mode.EXCLUDE)
+    void silenceOpensNoDisruptionBudget(State state) {
+        assertThat(dropped().plan().down()).isEmpty();
+        assertThat(answering(dropped(), state, 3000)
+                        .reconciledBefore(3000)
+                        .plan()
+                        .down())
+                .isEmpty();
+    }
+
+    @Test
+    void failedVolumeOpensTheDisruptionBudget() {
+        assertThat(answering(dropped(), State.VOLUME_FAILS, 0).plan().down()).containsExactly(NODE);
+    }
+
+    private static Scene bothSilent() {
+        Scene scene = Scene.running("all 2 master,data")
+                .facts(alone(FailureKind.TIMED_OUT).observe().elasticsearch());
+        BOTH.forEach(node -> answering(scene.pod(node, SickScene::noLongerReady), node, State.SILENT, 60));
+        return scene;
+    }
+
+    private static UnaryOperator<Pods> isNew(UnaryOperator<Pods> state) {
+        return pod -> state.apply(pod.createdAt(NOW.minusSeconds(20).toString()));
+    }
+
+    private static Pods onLostHost(Pods pod) {
+        return SickScene.noLongerReady(pod).condition("ContainersReady", "True");
+    }
+
+    private static Scene restartedAt(Scene scene, String value) {
+        return scene.statefulSets(set -> {
+            set.getMetadata().getAnnotations().put(Labels.IGNORED_RESTART, "none");
+            set.getSpec().getTemplate().getMetadata().getAnnotations().put(Labels.RESTARTED_AT, value);
+        });
+    }
+}
