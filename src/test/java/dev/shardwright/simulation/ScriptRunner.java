@@ -3,6 +3,7 @@ package dev.shardwright.simulation;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
+import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
@@ -229,6 +230,18 @@ final class ScriptRunner {
     /** Elasticsearch crashes, and starts again in the same pod. */
     void crash(String node) {
         injector.crash(world.store().get(Pod.class, node).orElseThrow());
+    }
+
+    /** The process of a node does nothing for this number of milliseconds. It must still be there afterwards. */
+    void pause(String node, long time) {
+        EsNode process = world.member(node).orElseThrow();
+        world.disturb(time + User.MAX_SHARD_FACTS_AGE);
+        world.elasticsearch().pause(process);
+        advance(time);
+        if (!world.elasticsearch().pauses().has(process)) {
+            throw new Violation("PausedNodeIsKept", node + " was stopped during a pause");
+        }
+        world.elasticsearch().wake(process);
     }
 
     /** A user deletes a pod. */

@@ -51,6 +51,7 @@ enum ScriptedStory {
     }),
     /** Both master nodes with the earlier version crash when the first one is upgraded, which then refuses them. */
     OLDER_MASTERS_CRASH(spec("master+data: 3"), d -> {
+        d.world().operator().askNodes();
         d.settle();
         d.advance(60_000);
         d.apply(spec("master+data: 3").replaceFirst("version: [0-9.]+", "version: 8.19.21"));
@@ -63,6 +64,17 @@ enum ScriptedStory {
                 .forEach(node -> d.crash(node.name()));
         d.advance(60_000);
         d.startOperator();
+    }),
+    /** A node pauses for four minutes while its restart is pending. The cluster is green without it. */
+    NODE_PAUSES(spec("master: 1, data: 3"), d -> {
+        d.world().operator().askNodes();
+        d.world().kubelets().reportTimes();
+        d.settle();
+        d.apply(spec("master: 1, data: 3", "update: {restartTrigger: now, maxUnavailable: 2, minReadySeconds: 120}"));
+        d.await("data 2 gone", world -> world.member("es-data-2").isEmpty());
+        d.await("data 2 back", world -> world.member("es-data-2").isPresent());
+        d.advance(30_000);
+        d.pause("es-data-0", 240_000);
     }),
     /** The user sets a setting with which Elasticsearch does not start, and takes it back. */
     MISTAKE_TAKEN_BACK(spec("master+data: 1", "update: {trial: Auto}"), d -> {

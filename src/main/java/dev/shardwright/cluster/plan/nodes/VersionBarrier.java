@@ -5,7 +5,6 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.elasticsearch.ElasticVersion;
-import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -50,7 +49,7 @@ final class VersionBarrier {
         return NodeCondition.of(pod).state() == NodeCondition.State.Joining
                 && seen.elasticsearch()
                         .ownAnswerOf(pod)
-                        .filter(answer -> answer.state() == NodeHealth.State.NO_MASTER && answer.lasts())
+                        .filter(answer -> answer.isSound() && answer.lasts())
                         .isPresent();
     }
 
