@@ -1778,9 +1778,8 @@ spec:
                     type: object
                   type: array
                 snapshotsRunningSince:
-                  description: "Since when snapshots or restores run without a pause\
-                    \ (RFC 3339). For 12 hours from then, no node that they need is\
-                    \ stopped, and no pod can be evicted. Absent if none runs."
+                  description: Since when snapshots or restores run without a pause
+                    (RFC 3339). Absent if none runs.
                   type: string
                 trials:
                   description: "One entry for each pool whose changed pod template\

@@ -60,8 +60,7 @@ public record ElasticClusterStatus(
         RestartStatus lastRestart,
 
         @JsonPropertyDescription(
-                "Since when snapshots or restores run without a pause (RFC 3339). For 12 hours from then, no node that"
-                        + " they need is stopped, and no pod can be evicted. Absent if none runs.")
+                "Since when snapshots or restores run without a pause (RFC 3339). Absent if none runs.")
         String snapshotsRunningSince,
 
         @JsonPropertyDescription("What spec.restoreFrom has done. Absent if the cluster has formed without it.")

@@ -106,6 +106,28 @@ class UpgradeSnapshotStoriesTest {
     }
 
     @Test
+    void snapshotThatStandsStillIsFoundAlthoughTheOperatorRestarts() {
+        story(d -> {
+            d.apply(upgrade(POOLS, REQUIRED));
+            awaitSnapshot(d, 1);
+            d.world().elasticsearch().runSnapshot(true);
+            start(d);
+            d.advance(5 * MINUTE);
+            d.stopOperator();
+            d.advance(710 * MINUTE);
+            d.startOperator();
+            d.advance(2 * MINUTE);
+            assertThat(d.world().resource().condition("Stalled", "False")).isPresent();
+            assertThat(d.awaitStalled("UpgradeBlocked")).contains("has copied nothing", "kubectl delete essnap");
+            d.world().store().remove(snapshots(d).getLast());
+            d.world().elasticsearch().runSnapshot(false);
+            awaitSnapshot(d, 1);
+            end(d, "Completed");
+            assertUpgradedAfter(d, 1);
+        });
+    }
+
+    @Test
     void requiredSnapshotIsRepeatedAfterFailuresAndAfterItsDeletion() {
         story(d -> {
             d.apply(upgrade(POOLS, REQUIRED));
@@ -224,7 +246,10 @@ class UpgradeSnapshotStoriesTest {
     }
 
     private static Snapshot started(Snapshot snapshot) {
-        snapshot.setStatus(SnapshotStatus.none().toBuilder().uuid("started").build());
+        snapshot.setStatus(SnapshotStatus.none().toBuilder()
+                .uuid("started")
+                .snapshot("nightly")
+                .build());
         return snapshot;
     }
 

@@ -53,7 +53,7 @@ class BackupInterruptionsTest {
         backups.namespace().apply(restarted);
         assertThat(cluster.awaitPlan("the wait", SOON, node -> "SnapshotRunning".equals(node.blockedBy()))
                         .message())
-                .contains("snapshot slow-", "at most until");
+                .contains("snapshot slow-", "while it advances");
         assertThat(cluster.endpoints()).as("the node serves clients").hasSize(1);
         backups.await(
                 "a budget without evictions",

@@ -4,7 +4,6 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.plan.context.PlanContext;
-import dev.shardwright.elasticsearch.cluster.CopyCounters;
 import dev.shardwright.elasticsearch.cluster.CopyCounters.Copied;
 import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
 import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
@@ -54,12 +53,20 @@ public final class SnapshotProgressRule {
                 .orElse(stored);
     }
 
-    public boolean standsStill(SnapshotActivity activity) {
+    boolean standsStill(SnapshotActivity activity) {
         return !s.now().isBefore(advancedAt(activity).plus(STANDSTILL));
     }
 
+    /** When the snapshot with this name last advanced; empty if it is not known to run. */
+    public Optional<Instant> advancedAt(String snapshot) {
+        return running.orElse(List.of()).stream()
+                .filter(activity -> !activity.isRestore() && activity.name().equals(snapshot))
+                .findFirst()
+                .map(this::advancedAt);
+    }
+
     /** When it last advanced, or the snapshot for which it waits. */
-    public Instant advancedAt(SnapshotActivity activity) {
+    Instant advancedAt(SnapshotActivity activity) {
         return Timestamps.parse(entry(first(activity)).advancedAt()).orElseThrow();
     }
 
@@ -70,16 +77,16 @@ public final class SnapshotProgressRule {
     }
 
     private List<SnapshotActivity> queue(SnapshotActivity activity) {
-        Task task = task(activity);
+        Task task = activity.task();
         return running.orElse(List.of()).stream()
                 .filter(other -> task.isRestore()
-                        ? task(other).equals(task)
-                        : !other.isRestore() && task(other).repository().equals(task.repository()))
+                        ? other.task().equals(task)
+                        : !other.isRestore() && other.repository().equals(task.repository()))
                 .toList();
     }
 
     private SnapshotProgressStatus entry(SnapshotActivity activity) {
-        Task task = task(activity);
+        Task task = activity.task();
         Optional<SnapshotProgressStatus> before =
                 stored.stream().filter(entry -> isOf(task, entry)).findFirst();
         Optional<Instant> at = before.flatMap(entry -> Timestamps.parse(entry.advancedAt()));
@@ -92,8 +99,8 @@ public final class SnapshotProgressRule {
                 task.snapshot(),
                 task.isRestore() ? Boolean.TRUE : null,
                 activity.done(),
-                copied(activity).map(Copied::bytes).orElse(null),
-                copied(activity).map(Copied::throttledMillis).orElse(null),
+                activity.copied().map(Copied::bytes).orElse(null),
+                activity.copied().map(Copied::throttledMillis).orElse(null),
                 Timestamps.text(s.now()));
     }
 
@@ -101,7 +108,7 @@ public final class SnapshotProgressRule {
     private boolean hasAdvanced(SnapshotActivity activity, SnapshotProgressStatus before) {
         boolean isAlone = queue(activity).size() == 1;
         return !Objects.equals(before.shards(), activity.done())
-                || copied(activity)
+                || activity.copied()
                         .filter(now -> !Objects.equals(before.bytes(), now.bytes())
                                 || (isAlone && !Objects.equals(before.throttledMillis(), now.throttledMillis())))
                         .isPresent();
@@ -109,13 +116,5 @@ public final class SnapshotProgressRule {
 
     private static boolean isOf(Task task, SnapshotProgressStatus entry) {
         return task.equals(new Task(Boolean.TRUE.equals(entry.restore()), entry.repository(), entry.snapshot()));
-    }
-
-    private static Task task(SnapshotActivity activity) {
-        return new Task(activity.isRestore(), "", activity.name());
-    }
-
-    private static Optional<Copied> copied(SnapshotActivity activity) {
-        return CopyCounters.NONE.of(task(activity));
     }
 }

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps the nodes running that a snapshot or restore needs. A shard whose node stops is missing in the snapshot. */
+/**
+ * Keeps the nodes running that a snapshot or restore needs, for as long as it advances. A shard whose node stops is missing
+ * in the snapshot.
+ */
 public final class SnapshotRules {
-    /** Snapshots and restores without a pause hold nothing after this time. */
-    private static final Duration LONGEST = Duration.ofHours(12);
-
     /** A cluster without changes is read once a minute, and a snapshot may have started since. */
     private static final Duration RECENT = Duration.ofSeconds(5);
 
@@ -117,15 +117,15 @@ public final class SnapshotRules {
     }
 
     private static Stream<SnapshotActivity> awaited(PlanContext s) {
-        boolean waits = !isIgnored(s)
-                && since(s).filter(since -> s.now().isBefore(since.plus(LONGEST)))
-                        .isPresent();
-        return waits
-                ? s.seen().elasticsearch().known().stream().flatMap(known -> known.snapshots().stream())
-                : Stream.empty();
+        if (isIgnored(s) || since(s).isEmpty()) {
+            return Stream.empty();
+        }
+        SnapshotProgressRule progress = SnapshotProgressRule.of(s);
+        return s.seen().elasticsearch().known().stream()
+                .flatMap(known -> known.snapshots().stream())
+                .filter(activity -> !progress.standsStill(activity));
     }
 
-    /** The status has this time, so a restart of the operator does not begin the wait again. */
     private static Optional<Instant> since(PlanContext s) {
         Optional<Instant> recorded = Optional.ofNullable(s.cluster().getStatus())
                 .flatMap(status -> Timestamps.parse(status.snapshotsRunningSince()));
@@ -151,8 +151,8 @@ public final class SnapshotRules {
                 .map(left -> ", about " + (left.toMinutes() + 1) + " min left")
                 .orElse("");
         return "waits for " + activity.describe() + " (" + activity.done() + " of " + activity.shards()
-                + " shards are copied" + estimate + "), at most until "
-                + Timestamps.text(since(s).orElseThrow().plus(LONGEST))
+                + " shards are copied" + estimate + ") while it advances, which it last did at about "
+                + Timestamps.text(SnapshotProgressRule.of(s).advancedAt(activity))
                 + ". To continue now, and let it fail, set update.ignoreRules: [SnapshotRunning]";
     }
 }

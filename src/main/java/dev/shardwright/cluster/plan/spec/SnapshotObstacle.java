@@ -8,6 +8,7 @@ import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.trust.TrustRule;
 import dev.shardwright.trust.UpgradeSnapshotRule;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 record SnapshotObstacle(String message, boolean lasts) {
     /** After the start of a node, shards are assigned and repositories are verified within this time. */
     private static final Duration AFTER_START = Duration.ofMinutes(1);
+
+    /** This is longer than the status allows for a host, a volume, an image and the start itself. */
+    private static final Duration LONGEST_START = Duration.ofHours(1);
 
     /** The result is empty only if the choice is a repository. */
     static Optional<SnapshotObstacle> of(
@@ -60,6 +64,20 @@ record SnapshotObstacle(String message, boolean lasts) {
                 .filter(node -> node.member().isPresent() && node.condition().state() == NodeCondition.State.Leaving)
                 .findFirst()
                 .flatMap(node -> obstacle("node " + node.name() + " is stopping", false));
+    }
+
+    /** Whether new pods start, or the shards of a red cluster recover. Both take longer with more data. */
+    static boolean isComingUp(PlanContext s) {
+        boolean recovers = s.seen()
+                .elasticsearch()
+                .fresh(s.now(), BootstrapView.FRESH)
+                .filter(known -> known.health().status() == ClusterHealth.Status.RED
+                        && known.health().initializingShards() > 0
+                        && !known.recoveriesStandStill())
+                .isPresent();
+        return recovers
+                || startingNodes(s).flatMap(node -> node.pod().stream()).anyMatch(pod -> s.now()
+                        .isBefore(Timestamps.created(pod).plus(LONGEST_START)));
     }
 
     /** Whether the operator has just started, and its first request is under way. */
@@ -104,9 +122,13 @@ record SnapshotObstacle(String message, boolean lasts) {
     }
 
     private static boolean hasStartingNode(PlanContext s) {
+        return startingNodes(s).findAny().isPresent();
+    }
+
+    private static Stream<NodeView> startingNodes(PlanContext s) {
         return members(s)
                 .filter(node -> !staysDown(node, s))
-                .anyMatch(node -> !node.isUp()
+                .filter(node -> !node.isUp()
                         || node.pod()
                                 .flatMap(pod -> NodeCondition.changed("Ready", pod))
                                 .filter(s.now().minus(AFTER_START)::isBefore)

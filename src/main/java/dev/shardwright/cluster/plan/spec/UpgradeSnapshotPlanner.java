@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UpgradeHold;
+import dev.shardwright.cluster.plan.rules.SnapshotProgressRule;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.ShortList;
 import dev.shardwright.kubernetes.Timestamps;
@@ -26,14 +27,11 @@ import java.util.function.BooleanSupplier;
  * the name of the Snapshot follows from it. So a restarted operator finds the same Snapshot, and a new wait gets a new one.
  */
 public final class UpgradeSnapshotPlanner {
-    /** The longest wait for a cluster or a repository whose state is not known. */
+    /** The longest wait for a cluster or a repository whose state is not known, unless the cluster is coming up. */
     private static final Duration UNKNOWN = Duration.ofMinutes(10);
 
     /** If no node has the new version this long after a result, there is a new attempt. */
     private static final Duration VALID = Duration.ofHours(1);
-
-    /** Other snapshots hold the restart of a node as long. */
-    private static final Duration LONGEST_RUN = Duration.ofHours(12);
 
     /** The attempts for a snapshot that is not required. The first can fail because a pod was evicted. */
     private static final int OPTIONAL_ATTEMPTS = 2;
@@ -143,10 +141,16 @@ public final class UpgradeSnapshotPlanner {
                     Timestamps.created(snapshot),
                     " cannot start: " + obstacle.get().message()));
         }
-        Instant limit = Timestamps.created(snapshot).plus(LONGEST_RUN);
-        return s.now().isAfter(limit)
-                ? Optional.of(new Stuck(limit, " has not ended in " + LONGEST_RUN.toHours() + " hours"))
-                : Optional.empty();
+        // A snapshot that has started and no longer runs is about to get its result.
+        Optional<Instant> advanced = UpgradeSnapshots.hasStarted(snapshot)
+                ? SnapshotProgressRule.of(s).advancedAt(snapshot.getStatus().snapshot())
+                : Optional.of(Timestamps.created(snapshot));
+        return advanced.filter(at -> !s.now().isBefore(at.plus(SnapshotProgressRule.STANDSTILL)))
+                .map(at -> new Stuck(
+                        at.plus(SnapshotProgressRule.STANDSTILL),
+                        " has copied nothing since " + Timestamps.text(at) + ". Check its repository. To start a new"
+                                + " one: kubectl delete essnap "
+                                + snapshot.getMetadata().getName()));
     }
 
     /** A Snapshot is not Stalled while its repository waits for a restart, but this restart waits for the Snapshot. */
@@ -196,7 +200,9 @@ public final class UpgradeSnapshotPlanner {
             return withoutClock(
                     result(status(State.Pending, "it is taken when the nodes run, and the upgrade can start")));
         }
-        boolean isLate = s.now().isAfter(due.plus(UNKNOWN)) && !SnapshotObstacle.isUnasked(s);
+        boolean isLate = s.now().isAfter(due.plus(UNKNOWN))
+                && !SnapshotObstacle.isUnasked(s)
+                && !(obstacle.isPresent() && SnapshotObstacle.isComingUp(s));
         if (obstacle.isPresent()) {
             return isLate
                     ? impossible(obstacle.get().message())
@@ -219,7 +225,7 @@ public final class UpgradeSnapshotPlanner {
         }
         if (isLate && !isRequired() && taken.isEmpty()) {
             return !wasCreationTried()
-? renewal()
+                    ? renewal()
                     : result(status.toBuilder()
                             .state(State.Skipped)
                             .message("the API server has not accepted its Snapshot")

@@ -2,26 +2,13 @@ package dev.shardwright.cluster.plan.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Answer;
-import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
-import dev.shardwright.cluster.plan.Plan;
-import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
-import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.elasticsearch.cluster.Shutdowns;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** No planned change stops a node that a running snapshot needs. */
 class SnapshotRulesTest {
@@ -84,23 +71,5 @@ class SnapshotRulesTest {
                         .failing(FailureKind.UNREACHABLE)
                         .sizes())
                 .containsEntry("data", 0);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"719, false", "720, true"})
-    void snapshotsWithoutAPauseHoldAChangeForTwelveHours(int minutes, boolean continues) {
-        Scene scene = copying().changed();
-        ElasticCluster cluster = scene.wanted();
-        Instant since = Fixtures.NOW.minus(Duration.ofMinutes(minutes));
-        ObjectNode status = cluster.getStatus() == null
-                ? JsonNodeFactory.instance.objectNode()
-                : Serialization.unmarshal(Serialization.asJson(cluster.getStatus()), ObjectNode.class);
-        cluster.setStatus(Serialization.unmarshal(
-                status.put("snapshotsRunningSince", since.toString()).toString(), ElasticClusterStatus.class));
-
-        Plan plan = Planner.plan(cluster, scene.observe(), Fixtures.NOW);
-
-        assertThat(plan.nodes().stream().anyMatch(NodePlan::isAboutToStop)).isEqualTo(continues);
-        assertThat(plan.snapshots().since()).contains(since);
     }
 }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -20,6 +21,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.RunningSnapshots;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
@@ -61,6 +63,7 @@ class UpgradeSnapshotPlannerTest {
     private List<SnapshotSchedule> schedules =
             List.of(schedule("backups", ""), schedule("spare", ""), schedule("older", ""));
     private UpgradeSnapshotStatus status;
+    private List<SnapshotProgressStatus> progress = List.of();
 
     @Test
     void snapshotOfTheWholeClusterIsCreatedAfterItsWaitIsStored() {
@@ -404,10 +407,68 @@ class UpgradeSnapshotPlannerTest {
                 .getLast()
                 .getMetadata()
                 .setCreationTimestamp(NOW.minus(Duration.ofHours(13)).toString());
-        assertImpossible(upgrade(), "has not ended");
+        assertImpossible(upgrade(), "has copied nothing");
         assertThat(settle(released().current("es-data-1")).actions())
                 .contains(new KubernetesAction.CancelSnapshot(snapshots.getLast()));
         assertThat(status.state()).isEqualTo(State.Skipped);
+    }
+
+    @Test
+    void snapshotIsAwaitedWhileItCopiesAndUntilItsResultIsKnown() {
+        startDaysAgo();
+        for (Scene scene : List.of(
+                RunningSnapshots.in(upgrade(), RunningSnapshots.snapshot("backups", "own", 0, 2, 0)),
+                upgrade(),
+                upgrade().facts(ElasticsearchFacts.NONE))) {
+            assertThat(settle(scene).upgrade().holds()).isTrue();
+            assertThat(settle(scene.with(REQUIRED)).upgrade().needsUser()).isFalse();
+        }
+        assertThat(snapshots).hasSize(1);
+    }
+
+    @Test
+    void snapshotThatStandsStillIsGivenUp() {
+        startDaysAgo();
+        assertImpossible(
+                RunningSnapshots.in(upgrade(), RunningSnapshots.snapshot("backups", "own", 0, 1, 0)),
+                "has copied nothing since");
+    }
+
+    @Test
+    void clusterThatComesUpSlowlyIsAwaited() {
+        Scene starting = upgrade()
+                .answers(a -> a.health(ClusterHealth.Status.RED))
+                .pod("es-data-0", pod -> pod.createdAt(
+                                NOW.minus(Duration.ofMinutes(15)).toString())
+                        .running());
+        Scene recovering = upgrade().answers(a -> a.shards("logs/0: ~es-data-0").health(ClusterHealth.Status.RED));
+        for (Scene scene : List.of(starting, recovering)) {
+            status = null;
+            reconcile(scene);
+            waitLong();
+            assertThat(settle(scene).upgrade().holds()).isTrue();
+            assertThat(settle(scene.with(REQUIRED)).upgrade().needsUser()).isFalse();
+        }
+        settle(upgrade());
+        assertThat(snapshots).hasSize(1);
+    }
+
+    @Test
+    void clusterThatDoesNotComeUpIsNotAwaited() {
+        Scene hanging = upgrade()
+                .answers(a -> a.health(ClusterHealth.Status.RED))
+                .pod("es-data-0", pod -> pod.createdAt(
+                                NOW.minus(Duration.ofHours(2)).toString())
+                        .running());
+        Scene stuck = upgrade().answers(a -> a.shards("logs/0: ~es-data-0")
+                .health(ClusterHealth.Status.RED)
+                .copiesNothing());
+        for (Scene scene : List.of(hanging, stuck)) {
+            status = null;
+            reconcile(scene);
+            waitLong();
+            assertThat(reconcile(scene).upgrade().holds()).isFalse();
+        }
     }
 
     @Test
@@ -556,6 +617,26 @@ class UpgradeSnapshotPlannerTest {
         assertThat(status.state()).isEqualTo(State.Taken);
     }
 
+    /** The status last saw it advance 13 hours ago, with one byte. */
+    private void startDaysAgo() {
+        settle(upgrade());
+        Snapshot snapshot = snapshots.getLast();
+        snapshot.getMetadata()
+                .setCreationTimestamp(NOW.minus(Duration.ofDays(2)).toString());
+        snapshot.setStatus(SnapshotStatus.none().toBuilder()
+                .uuid("started")
+                .snapshot("own")
+                .build());
+        progress = List.of(new SnapshotProgressStatus(
+                "backups",
+                "own",
+                null,
+                0,
+                1L,
+                0L,
+                NOW.minus(Duration.ofHours(13)).toString()));
+    }
+
     private void waitLong() {
         status = status.toBuilder()
                 .since(NOW.minus(Duration.ofMinutes(11)).toString())
@@ -583,6 +664,7 @@ class UpgradeSnapshotPlannerTest {
         if (status != null) {
             ObjectMapper json = new ObjectMapper();
             ObjectNode stored = json.valueToTree(cluster.getStatus());
+            stored.putPOJO("snapshotProgress", progress);
             cluster.setStatus(json.convertValue(stored.putPOJO("upgradeSnapshot", status), ElasticClusterStatus.class));
         }
         Plan plan = Planner.plan(
