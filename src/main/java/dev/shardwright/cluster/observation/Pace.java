@@ -10,4 +10,7 @@ import java.time.Duration;
  */
 public record Pace(boolean isMasterSlow, Duration extraAge) {
     public static final Pace QUICK = new Pace(false, Duration.ZERO);
+
+    /** An answer that takes longer is late. */
+    public static final Duration IN_TIME = Duration.ofSeconds(5);
 }

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.elasticsearch.http.Limits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -29,7 +28,7 @@ final class PollTimes {
     }
 
     static boolean isLate(Duration time) {
-        return time.compareTo(Limits.STANDARD.usual()) > 0;
+        return time.compareTo(Pace.IN_TIME) > 0;
     }
 
     void add(Duration took, Duration ofMaster) {

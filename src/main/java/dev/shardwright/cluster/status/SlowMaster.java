@@ -1,6 +1,6 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.elasticsearch.http.Limits;
+import dev.shardwright.cluster.observation.Pace;
 import java.util.stream.Stream;
 
 /** A master that answers late. It is no outage, because searches and writes do not wait in the same queue. */
@@ -12,7 +12,7 @@ final class SlowMaster {
                 .filter(known -> known.pace().isMasterSlow())
                 .flatMap(known -> known.masterNode().stream())
                 .map(master -> "the master " + master + " is slow: it needs more than "
-                        + Limits.STANDARD.usual().toSeconds() + " seconds to answer, so changes take longer."
+                        + Pace.IN_TIME.toSeconds() + " seconds to answer, so changes take longer."
                         + " Request statistics less often, or raise the CPU of its pool"));
     }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,9 +77,10 @@ final class StatisticsCache {
         reads.values().removeIf(CompletableFuture::isDone);
         if (!now.isBefore(began.plus(FRESH))) {
             began = now;
-            clusters.stream()
+            reads.putAll(clusters.stream()
                     .filter(cluster -> !reads.containsKey(cluster))
-                    .forEach(cluster -> reads.put(cluster, CompletableFuture.runAsync(() -> read(cluster), workers)));
+                    .collect(Collectors.toMap(
+                            cluster -> cluster, cluster -> CompletableFuture.runAsync(() -> read(cluster), workers))));
         }
         return CompletableFuture.allOf(reads.values().toArray(CompletableFuture[]::new));
     }
