@@ -89,7 +89,7 @@ class PolledIndicesTest {
                 || index.replaceFirst("^\\.ds-", "").startsWith(".");
     }
 
-    private static Target asOperator(Cluster cluster, Pod pod) {
+    static Target asOperator(Cluster cluster, Pod pod) {
         TestNamespace namespace = cluster.namespace();
         return new Target(
                 List.of(RunningNode.endpointOf(cluster.name(), pod).orElseThrow()),

@@ -70,6 +70,17 @@ class OutageTest extends ReconciledOverTime {
                 .startsWith("False NoActionNeeded");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1", "false, 4", "true, 1", "true, 4"})
+    void whatIsSaidAboutAPauseEndsWithIt(boolean ofAllNodes, int minutes) {
+        run(minutes, ofAllNodes ? SickScene.dropped().failing(FailureKind.TIMED_OUT) : SickScene.dropped());
+        seconds += 30;
+        reconcile(Scene.running("master 1 master", "all 2 data"));
+
+        assertThat(status.orElseThrow().findings()).isEmpty();
+        assertThat(Reports.text(last, "Ready")).startsWith("True");
+    }
+
     @Test
     void memberWithoutAPod() {
         assertThat(afterAMinute(Scene.running("all 3 master,data").away("es-all-0")))
