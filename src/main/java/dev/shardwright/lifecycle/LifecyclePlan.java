@@ -3,6 +3,7 @@ package dev.shardwright.lifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.lifecycle.Step.Action;
@@ -94,8 +95,8 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
                         .ifPresent(name -> keep(
                                 index,
                                 LifecycleReason.Closed,
-                                "it is closed, so searches of the " + name + " fail. Open it: POST /" + index.name()
-                                        + "/_open"));
+                                "it is closed, so searches of the " + name + " fail. Open it: POST /"
+                                        + UrlText.of(index.name()) + "/_open"));
             }
         }
 

@@ -89,6 +89,15 @@ class SearchesKeepWorkingTest {
         assertThat(world.cluster.indices).isEmpty();
     }
 
+    @Test
+    void theRequestThatOpensAnIndexNamesNoOther() {
+        inStream(".ds-app-web-%2c%2a-2026.02.01-000001", "2026-02-02").open = false;
+        world.edit("clusterRef: {name: es}\nindices: [app-*]\nrules: {closeAfter: 30d}");
+        world.runFor(HOUR);
+
+        assertThat(world.ready()).contains("POST /.ds-app-web-%252c%252a-2026.02.01-000001/_open");
+    }
+
     /** Earlier versions of the operator closed such indices. The rule that did it may have been removed since. */
     @ParameterizedTest
     @ValueSource(strings = {"rules: {closeAfter: 30d}", "rules: {optimizeAfter: 1d}\nage: {from: LastWrite}"})

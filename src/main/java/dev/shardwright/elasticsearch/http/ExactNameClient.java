@@ -1,13 +1,12 @@
 package dev.shardwright.elasticsearch.http;
 
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.elasticsearch.target.Target;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -106,7 +105,7 @@ public final class ExactNameClient {
     }
 
     public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return UrlText.of(text);
     }
 
     /** Names in the form for a path. */

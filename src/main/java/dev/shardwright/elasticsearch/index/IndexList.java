@@ -1,5 +1,6 @@
 package dev.shardwright.elasticsearch.index;
 
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.answer.PlainText;
@@ -31,8 +32,8 @@ public record IndexList(List<IndexDetails> readable, List<Unreadable> unreadable
         /** The problem with the name of the index, and what to do. */
         public String message() {
             String index = PlainText.of(name);
-            return "the settings of index " + index + " cannot be read: " + problem + ". Check GET /" + index
-                    + "/_settings, and the permissions for this index";
+            return "the settings of index " + index + " cannot be read: " + problem + ". Check GET /"
+                    + UrlText.of(index) + "/_settings, and the permissions for this index";
         }
     }
 

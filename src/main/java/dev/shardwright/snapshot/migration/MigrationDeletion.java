@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
@@ -153,7 +154,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
 
     /** The messages about indices of the source that stay blocked after the deletion, and how to allow writes. */
     static List<String> leftBlocked(Migration migration) {
-        List<String> indices = blocked(migration);
+        List<String> indices = blocked(migration).stream().map(UrlText::of).toList();
         String why = Labels.isTrue(migration, Labels.FORCE_DELETE)
                 ? "the annotation " + Labels.FORCE_DELETE + " is set"
                 : "the application uses the target";

@@ -186,4 +186,19 @@ class MigrationDeletionTest {
         assertThat(MigrationDeletion.leftBlocked(Migrations.migration())).isEmpty();
         assertThat(MigrationDeletion.isFree(Migrations.migration())).isTrue();
     }
+
+    @Test
+    void theRequestThatUnblocksNamesNoOtherIndex() {
+        Migration migration = Migrations.with(
+                Migrations.migration(),
+                MigrationStatusBuilder.builder()
+                        .phase(Phase.Switched)
+                        .blockedAt("then")
+                        .blockedIndices(List.of("a%2cpayroll", "$(id)", "b'c"))
+                        .build());
+        assertThat(MigrationDeletion.leftBlocked(migration))
+                .singleElement()
+                .asString()
+                .contains("PUT /a%252cpayroll,%24%28id%29,b%27c/_settings");
+    }
 }
