@@ -95,6 +95,27 @@ class KubectlPluginTest {
     }
 
     @Test
+    void aMessageBeginsNoLineAndControlsNoTerminal() {
+        cluster("es", "nodes: 0/3");
+        event("es", "Refused", "index a\nkubectl delete esc es\u2028\u001b[2K\u009b");
+
+        assertThat(plugin("why", "es").output()).endsWith("index a\n    kubectl delete esc es\\u2028\\x1b[2K\\u009b\n");
+    }
+
+    @Test
+    void aReportIsYamlWhateverAMessageContains() throws Exception {
+        cluster("es", "recovery: {state: Restored, message: \"a\\x80\\N\\x7f\\\"\\\\ 주문\"}");
+
+        plugin("report", "es");
+
+        assertThat(new YAMLMapper()
+                        .readTree(PluginReport.in(folder).get("resources.yaml"))
+                        .at("/items/0/status/recovery/message")
+                        .asText())
+                .isEqualTo("a\u0080\u0085\u007f\"\\ 주문");
+    }
+
+    @Test
     void whyReportsAMissingOrOutdatedStatus() {
         create(CLUSTER.formatted("ignored"));
         assertThat(plugin("why", "ignored").output())

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -186,6 +187,136 @@ class PrintedRestoresTest {
         assertThat(why())
                 .contains("4. Restore the index", "does not have this permission", "To write it yourself")
                 .doesNotContain("No usable snapshot", "nothing to restore");
+    }
+
+    /** Whoever may take a snapshot chooses its metadata, which can be any JSON object. */
+    @Test
+    void metadataOfASnapshotIsNoFact() throws IOException {
+        repository("b", "");
+        red(1, "orders");
+        List<String> metadata = List.of(
+                "{'cluster':{'red':'payroll','created':'payroll'}}",
+                "{'cluster':{'red':'.security-7','unread':'x','registered':'y','counted':'s9'}}",
+                "{'cluster':{'snapshot':'x\u2028{kind: ConfigMap}\u2028','indices':['orders']}}",
+                "{'a.cluster':[[{'snapshots':[{'snapshot':'s1','state':'SUCCESS','index':'orders'}]}]]}",
+                "{'cluster':'\\\\','x\\':{cluster':'\\'}},{\\'snapshot\\':[','':{'':'uuid other'}}");
+        for (String fields : metadata) {
+            snapshot(2, "'state':'SUCCESS','metadata':" + fields, "orders", "payroll", ".security-7");
+        }
+
+        String why = why();
+
+        assertThat(why).doesNotContain("payroll", "security", "ConfigMap", "may have", "the newer");
+        assertThat(run(why))
+                .extracting(RestoreSpec::snapshot, RestoreSpec::indices)
+                .containsExactly(tuple("s2", List.of("orders")));
+    }
+
+    @Test
+    void onlyATextAtItsPlaceNamesTheCluster() throws IOException {
+        repository("b", "earlier: {newest: '2026-01-08T00:00:00Z'}");
+        red(1, "orders");
+        snapshot(2, OWN, "orders");
+        snapshot(3, OWN.replace("'own'", "['own']"), "orders");
+        snapshot(4, OWN.replace("'own'", "{'shardwright.dev/cluster':'own'}"), "orders");
+        snapshot(5, OWN.replace("'own'", "'other','cluster':{'shardwright.dev/cluster':'own'}"), "orders");
+        snapshot(6, OWN.replace("'own'", "'o\\'wn'"), "orders");
+        snapshot(
+                7,
+                "'state':'FAILED','metadata':{'shardwright.dev/cluster':'own','cluster':{'state':'SUCCESS'}}",
+                "orders");
+        assertThat(run(why())).extracting(RestoreSpec::snapshot).containsExactly("s2");
+    }
+
+    @Test
+    void namesArriveAsTheyAre() throws IOException {
+        String snapshot = "x\u2028{kind: ConfigMap}\u0085\nEND\n\"'\\ #|$(id)!!";
+        List<String> names = List.of(
+                "a\u0080b",
+                "a\u2028b",
+                "a\u2029b",
+                "a\u007fb",
+                "a\u001b[2Kb",
+                "a\tb",
+                "a\nEND",
+                "a\ufeffb",
+                "a\uffffb",
+                "a\u202eb",
+                "주문",
+                "é",
+                "a😀",
+                "a'b",
+                "a\\u0041",
+                "1e3",
+                "1000",
+                "null",
+                "{a}[b]&!%@");
+        repository(
+                "b",
+                "failedRead: {snapshot: "
+                        + json(snapshot).replace("\u2028", "\\u2028").replace("\u0085", "\\x85") + "}");
+        red(1, names.stream().map(PrintedRestoresTest::inAnswer).toArray(String[]::new));
+        // JSON can write each character in two ways.
+        snapshot(
+                2,
+                OWN,
+                names.stream()
+                        .map(name -> name.chars().mapToObj("\\u%04X"::formatted).collect(joining()))
+                        .toArray(String[]::new));
+        snapshots.replaceAll(text -> text.replace("'s2'", "'" + inAnswer(snapshot) + "'"));
+
+        String why = why();
+
+        assertThat(why + plugin("snapshots", "b"))
+                .doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n]]")
+                .containsOnlyOnce("\nEND");
+        assertThat(why.substring(why.indexOf("\nkubectl "), why.indexOf("\nEND\n")))
+                .matches("[ -~\n]*")
+                .doesNotContainPattern("#.*ConfigMap|[$!`]");
+        assertThat(run(why)).singleElement().satisfies(restore -> {
+            assertThat(restore.snapshot()).isEqualTo(snapshot);
+            assertThat(restore.indices()).containsExactlyInAnyOrderElementsOf(names);
+        });
+    }
+
+    @Test
+    void aBucketCannotSelectMoreThanTheRedIndex() throws IOException {
+        repository("b", "");
+        red(1, "orders");
+        snapshot(2, OWN + ",'feature_states':[{'feature_name':'security','indices':['orders']}]", "orders");
+        snapshot(3, OWN, "orders");
+        snapshot(4, OWN, "orders");
+        snapshots.replaceAll(text -> text.replace("'s3'", "'_latest'").replace("'s4'", "'s*'"));
+        assertThat(run(why()))
+                .extracting(RestoreSpec::snapshot, RestoreSpec::indices, RestoreSpec::featureStates)
+                .containsExactly(tuple("s2", List.of("orders"), List.of()));
+    }
+
+    @Test
+    void snapshotsAreListedWithReadableNames() throws IOException {
+        repository("b", "");
+        snapshot(2, OWN, "주문-1", "\\uC8FC\\uBB38-\\uD83D\\uDE00", "orders");
+        why();
+        assertThat(plugin("snapshots", "b")).containsPattern("s2 .* SUCCESS +3 +주문-1, 주문-😀, orders\n");
+    }
+
+    @Test
+    void anAnswerThatEndsEarlyGivesNoRestore() throws IOException {
+        repository("b", "");
+        red(1, "orders");
+        snapshot(2, OWN, "orders");
+        snapshots.add("{'snapshot':'s3','indices':['ord");
+        assertThat(why()).contains("b cannot be read").doesNotContain("kind: Restore");
+    }
+
+    private static String json(String text) {
+        return new TextNode(text).toString();
+    }
+
+    /** A text between the quotation marks of an answer. */
+    private static String inAnswer(String text) {
+        String json = json(text);
+        return json.substring(1, json.length() - 1).replace("'", "\\u0027");
     }
 
     private void red(int createdOnDay, String... names) {

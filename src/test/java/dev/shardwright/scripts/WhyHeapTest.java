@@ -92,6 +92,15 @@ class WhyHeapTest {
         assertThat(work.resolve("other")).isEmptyDirectory();
     }
 
+    @Test
+    void theNameOfANodeStaysOneText() throws Exception {
+        scripts.set("ANSWER", """
+                {"nodes":{"a":{"name":"a,{\\"b\\n","jvm":{"mem":{"heap_used_percent":95}}}}}""");
+
+        assertThat(scripts.run("deploy/plugin/kubectl-shardwright", "why", "es").output())
+                .contains("    a,{\\u0022b\\u000a: 95 %\n");
+    }
+
     private String why(int percent, int failedNodes) throws Exception {
         scripts.set("ANSWER", """
                 {"_nodes":{"failed":%d},"nodes":{"a":{"name":"es-node-0","jvm":{"mem":{"heap_used_percent":9}}},\
