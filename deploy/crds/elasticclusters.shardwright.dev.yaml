@@ -1588,8 +1588,12 @@ spec:
                         properties:
                           generation:
                             description: The generation of the spec at that time.
-                              Only a later one lets the operator replace the node.
                             type: integer
+                          required:
+                            description: A digest of what that generation required
+                              of the node. Only a later generation that requires something
+                              else lets the operator replace the node.
+                            type: string
                           rolloutRestart:
                             description: A digest of the last `kubectl rollout restart`
                               of its pool before that time. Only a later one lets

@@ -9,9 +9,12 @@ public record SilenceStatus(
         @JsonPropertyDescription("When the operator first noticed it.")
         String since,
 
-        @JsonPropertyDescription(
-                "The generation of the spec at that time. Only a later one lets the operator replace the node.")
+        @JsonPropertyDescription("The generation of the spec at that time.")
         Long generation,
+
+        @JsonPropertyDescription("A digest of what that generation required of the node. Only a later generation that"
+                + " requires something else lets the operator replace the node.")
+        String required,
 
         @JsonPropertyDescription(
                 "A digest of the last `kubectl rollout restart` of its pool before that time. Only a later"

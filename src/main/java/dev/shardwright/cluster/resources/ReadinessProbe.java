@@ -76,9 +76,11 @@ public final class ReadinessProbe {
                         .isPresent();
     }
 
-    /** Whether the probe fails while the node hangs. That is unknown for the probes of users. */
-    public static boolean waitsForAnswer(Pod pod) {
-        return of(pod.getSpec()).filter(ReadinessProbe::isOwn).isPresent();
+    /** Whether the probe fails within seconds when the node hangs. That is unknown for the probes of users. */
+    public static boolean noticesHangSoon(Pod pod) {
+        return of(pod.getSpec())
+                .filter(probe -> isOwn(probe) && moreSeconds(probe) == 0)
+                .isPresent();
     }
 
     /** Pods of release 629cba45 have the usual command with any timeout. */

@@ -94,7 +94,7 @@ final class SickNodes {
                         + restart(node, "", report);
             case HANGS -> "It hangs or pauses, and serves nothing. " + nextStep(node) + restart(node, soon, report);
             case MAY_HANG ->
-                "The probe of its pod does not notice a hang. If the node answers your applications, check the network"
+                "The probe of its pod notices a hang late or never. If the node answers your applications, check the network"
                         + " of the operator. Otherwise it hangs. " + restart(node, soon, report);
         };
     }

@@ -41,7 +41,7 @@ class ReadinessProbeTest {
     void portIsTheProbeOfAllOtherVersions(String version) {
         RenderedPod pod = RenderedPod.of(version, "");
         assertThat(ReadinessProbe.needsPort(pod.template().getSpec())).isTrue();
-        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
+        assertThat(ReadinessProbe.noticesHangSoon(pod(pod.template()))).isTrue();
         assertThat(pod.file("ready.sh")).isEmpty();
         assertThat(pod.template().getSpec().getVolumes())
                 .noneMatch(volume -> volume.getName().equals("probe-user"));
@@ -94,7 +94,7 @@ class ReadinessProbeTest {
                         .getCommand()
                         .getLast())
                 .contains("read -r -t " + waits + " -u");
-        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
+        assertThat(ReadinessProbe.noticesHangSoon(pod(pod.template()))).isEqualTo(timeout <= 7);
         assertThat(ReadinessProbe.needsPort(pod.template().getSpec())).isTrue();
     }
 
@@ -112,7 +112,7 @@ class ReadinessProbeTest {
                 .toArray(String[]::new));
 
         assertThat(probe.output().strip()).isEqualTo(waits);
-        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isTrue();
+        assertThat(ReadinessProbe.noticesHangSoon(pod(pod.template()))).isEqualTo(timeout <= 7);
     }
 
     @Test
@@ -122,7 +122,7 @@ class ReadinessProbeTest {
 
         assertThat(pod.elasticsearch().getReadinessProbe().getExec().getCommand())
                 .containsExactly("own");
-        assertThat(ReadinessProbe.waitsForAnswer(pod(pod.template()))).isFalse();
+        assertThat(ReadinessProbe.noticesHangSoon(pod(pod.template()))).isFalse();
     }
 
     private static RenderedPod withTimeout(String version, int seconds) {

@@ -75,7 +75,7 @@ public final class EvictionRule {
         return plan.view().pod().isPresent() && plan.isAboutToStop();
     }
 
-    /** The nodes in whose pods Elasticsearch has run, and now crashes or cannot join. A silence alone does not count. */
+    /** The nodes in whose pods Elasticsearch has run, and now crashes or cannot join. A silence or a slow start does not count. */
     public static Set<String> down(PlanContext s) {
         return s.nodes().stream()
                 .filter(node -> node.pod()
@@ -97,7 +97,9 @@ public final class EvictionRule {
         if (node.silence().isPresent()) {
             return hasMaster && SickNodeRule.hasLostHostOrVolume(pod, s.seen().elasticsearch(), s.now());
         }
-        return StuckPods.isLate(pod, s.now()) ? hasMaster : startsAgainAfterCrash(pod);
+        return StuckPods.isLate(pod, s.now())
+                ? hasMaster && NodeCondition.hasEndedItsStart(pod, s.seen().elasticsearch())
+                : startsAgainAfterCrash(pod);
     }
 
     private static boolean startsAgainAfterCrash(Pod pod) {

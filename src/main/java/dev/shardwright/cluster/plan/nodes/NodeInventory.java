@@ -128,7 +128,7 @@ public final class NodeInventory {
         Optional<RestartReason> restart = pod.flatMap(p -> restart(pool, p, claim));
         Intent intent = intent(spec, ordinal, pod, restart);
         Set<String> roles = roles(pod, claim, spec, member);
-        Optional<Silence> silence = pod.flatMap(p -> Silence.of(p, masterLacks(p), cluster, seen, now));
+        Optional<Silence> silence = pod.flatMap(p -> silence(p, pool, intent));
         boolean idle = isIdle(intent, pod, claim, member, silence);
         return new NodeView(
                 name,
@@ -251,6 +251,12 @@ public final class NodeInventory {
         return pod.map(p -> p.getSpec().getNodeName()).map(seen.zones()::get);
     }
 
+    private Optional<Silence> silence(Pod pod, String pool, Intent intent) {
+        Optional<String> revision = intent == Intent.Remove ? Optional.empty() : Optional.of(revisions.get(pool));
+        return Silence.of(
+                pod, masterLacks(pod), () -> Silence.Requests.of(cluster, pool, revision, seen), cluster, seen, now);
+    }
+
     /** A pod that has become ready since the last answer has joined meanwhile. Kubernetes has no fractions of a second. */
     private boolean masterLacks(Pod pod) {
         if (!hasFreshFacts || seen.elasticsearch().lists(pod)) {
@@ -281,7 +287,16 @@ public final class NodeInventory {
     private boolean mayBeReplaced(Pod pod, Silence silence, Optional<PersistentVolumeClaim> claim) {
         boolean growsVolume = claim.filter(c -> VolumeResize.isDue(pod, c, now)).isPresent();
         return SickNodeRule.allowsRestart(
-                pod, silence, masterLacks(pod), cluster.getSpec().version(), growsVolume, seen.elasticsearch(), now);
+                        pod,
+                        silence,
+                        masterLacks(pod),
+                        cluster.getSpec().version(),
+                        growsVolume,
+                        seen.elasticsearch(),
+                        now)
+                || (masterLacks(pod)
+                        && VersionBarrier.isRefusedByMembers(
+                                pod, cluster.getSpec().version(), seen));
     }
 
     private boolean cannotJoin(Pod pod) {

@@ -44,6 +44,15 @@ final class VersionBarrier {
                         .equals(wanted));
     }
 
+    /** Whether a node answers, but can never join again: it has left in a pause, and each member now has a later version. */
+    static boolean isRefusedByMembers(Pod pod, String wanted, Observation seen) {
+        return isEarlier(pod, wanted)
+                && looksForMaster(pod, seen)
+                && seen.elasticsearch().known().orElseThrow().nodes().stream().allMatch(member -> member.version()
+                        .filter(version -> isEarlier(pod, version))
+                        .isPresent());
+    }
+
     /** A node that is silent, has just woken or still starts has not been refused. */
     private static boolean looksForMaster(Pod pod, Observation seen) {
         return NodeCondition.of(pod).state() == NodeCondition.State.Joining

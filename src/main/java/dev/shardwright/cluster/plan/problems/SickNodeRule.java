@@ -25,7 +25,7 @@ public final class SickNodeRule {
         VOLUME_FAILS,
         VOLUME_FULL,
         HANGS,
-        /** The node is silent, but no master answers, and the probe of its pod would not notice a hang. */
+        /** The node is silent, but no master answers, and the probe of its pod would notice a hang late or never. */
         MAY_HANG
     }
 
@@ -51,20 +51,26 @@ public final class SickNodeRule {
             return false;
         }
         Optional<Fault> fault = fault(pod, facts, now);
-        boolean isFact = fault.equals(Optional.of(Fault.VOLUME_FAILS))
-                || (fault.equals(Optional.of(Fault.VOLUME_FULL)) && growsVolume)
-                || (masterLacksIt && NodeCondition.isOnSilentHost(pod));
+        if (fault.equals(Optional.of(Fault.VOLUME_FAILS))
+                || (fault.equals(Optional.of(Fault.VOLUME_FULL)) && growsVolume)) {
+            return true;
+        }
         boolean hasJustWoken = facts.ownAnswerOf(pod)
                 .filter(answer -> answer.isSound() && !answer.lasts())
                 .isPresent();
-        boolean isConfirmed =
-                masterLacksIt ? !hasJustWoken && !now.isBefore(silence.lastsFrom()) : hangs(pod, facts, now);
-        return isFact || (silence.isRequested() && isConfirmed);
+        boolean isConfirmed = masterLacksIt ? silence.lasts(now) && !hasJustWoken : hangs(pod, facts, now);
+        return isConfirmed && (silence.isRequested() || isOnLostHost(pod, facts));
     }
 
     /** Whether Kubernetes reports the host of the node as lost, or the node itself reports that its volume has failed. */
     public static boolean hasLostHostOrVolume(Pod pod, ElasticsearchFacts facts, Instant now) {
-        return NodeCondition.isOnSilentHost(pod) || fault(pod, facts, now).equals(Optional.of(Fault.VOLUME_FAILS));
+        return isOnLostHost(pod, facts) || fault(pod, facts, now).equals(Optional.of(Fault.VOLUME_FAILS));
+    }
+
+    /** A pod can stay marked for some time after its host has come back. */
+    private static boolean isOnLostHost(Pod pod, ElasticsearchFacts facts) {
+        return NodeCondition.isOnSilentHost(pod)
+                && facts.ownAnswerOf(pod).filter(OwnAnswer::isSound).isEmpty();
     }
 
     /** The time that a node gets to stop; empty for the grace period of its pod. */
@@ -106,10 +112,12 @@ public final class SickNodeRule {
         return switch (answer.get().state()) {
             case VOLUME_FAILS -> Optional.of(Fault.VOLUME_FAILS);
             case VOLUME_FULL -> Optional.of(Fault.VOLUME_FULL);
-            case SILENT ->
-                probeFails || !ReadinessProbe.waitsForAnswer(pod)
-                        ? Optional.of(probeFails || masterLacksIt ? Fault.HANGS : Fault.MAY_HANG)
-                        : Optional.empty();
+            case SILENT -> {
+                if (probeFails || masterLacksIt) {
+                    yield Optional.of(Fault.HANGS);
+                }
+                yield ReadinessProbe.noticesHangSoon(pod) ? Optional.empty() : Optional.of(Fault.MAY_HANG);
+            }
             case UNREACHABLE ->
                 probeFails && masterLacksIt && NodeCondition.hasEndedItsStart(pod, facts)
                         ? Optional.of(Fault.HANGS)

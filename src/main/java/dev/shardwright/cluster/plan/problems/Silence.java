@@ -1,7 +1,6 @@
 package dev.shardwright.cluster.plan.problems;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.SilenceStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -10,22 +9,49 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.OwnAnswer;
 import dev.shardwright.cluster.resources.RestartRequest;
 import dev.shardwright.kubernetes.Digest;
-import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A node that runs, but has stopped serving. It may hang for good, or be in a pause that ends in a second, and no waiting time
  * tells the two apart. So the status records what users had requested when the silence was noticed, and only a later request
  * counts as a decision about this node. If the status is lost, the silence begins again, and nothing has been requested.
  *
- * @param isRequested whether a user has edited the spec, run kubectl rollout restart or deleted the claim since then
+ * @param before what users had requested when it was noticed
+ * @param isRequested whether a user has since changed the spec of the node, run kubectl rollout restart or deleted its claim
  */
-public record Silence(Instant since, long generation, Optional<String> rolloutRestart, boolean isRequested) {
+public record Silence(Instant since, Requests before, boolean isRequested) {
+
+    /**
+     * What users have requested for one node.
+     *
+     * @param required a digest of what the spec requires of it. It also changes without a user, for example with a Secret
+     * @param rolloutRestart a digest of the last kubectl rollout restart of its pool
+     */
+    public record Requests(long generation, String required, Optional<String> rolloutRestart) {
+
+        /** @param revision that of the spec; empty if the node is no longer in the spec */
+        public static Requests of(ElasticCluster cluster, String pool, Optional<String> revision, Observation seen) {
+            String trigger =
+                    Objects.requireNonNullElse(cluster.getSpec().update().restartTrigger(), "");
+            return new Requests(
+                    Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L),
+                    revision.orElseGet(() -> Digest.shortOf(List.of(trigger))),
+                    seen.statefulSet(pool).flatMap(RestartRequest::last).map(Digest::shortOf));
+        }
+
+        boolean addTo(Requests earlier) {
+            return (generation > earlier.generation && !required.equals(earlier.required))
+                    || (rolloutRestart.isPresent() && !rolloutRestart.equals(earlier.rolloutRestart));
+        }
+    }
 
     /**
      * The silence of the process that runs in a pod; empty if it has none.
@@ -33,59 +59,55 @@ public record Silence(Instant since, long generation, Optional<String> rolloutRe
      * @param masterLacksIt whether a current answer of a master does not list the node
      */
     public static Optional<Silence> of(
-            Pod pod, boolean masterLacksIt, ElasticCluster cluster, Observation seen, Instant now) {
+            Pod pod,
+            boolean masterLacksIt,
+            Supplier<Requests> requests,
+            ElasticCluster cluster,
+            Observation seen,
+            Instant now) {
         ElasticsearchFacts facts = seen.elasticsearch();
         if (NodeProcess.of(pod).isEmpty() || hasEnded(pod, facts, now)) {
             return Optional.empty();
         }
-        Optional<Silence> stored = stored(pod, cluster, seen);
+        Optional<Silence> stored = stored(pod, cluster);
         if (stored.isPresent()) {
-            return stored;
+            Silence silence = stored.get();
+            boolean isRequested = requests.get().addTo(silence.before) || isClaimDeletedAfter(silence.since, pod, seen);
+            return Optional.of(new Silence(silence.since, silence.before, isRequested));
         }
         boolean begins = SickNodeRule.showsFault(pod, facts, now) || (masterLacksIt && NodeCondition.hasServed(pod));
         return begins
-                ? Optional.of(new Silence(
-                        now.truncatedTo(ChronoUnit.SECONDS), generation(cluster), rolloutRestart(pod, seen), false))
+                ? Optional.of(new Silence(now.truncatedTo(ChronoUnit.SECONDS), requests.get(), false))
                 : Optional.empty();
     }
 
-    /** A node that answers while no master does is not at fault. */
+    /** A node that answers while no master is elected is not at fault. */
     private static boolean hasEnded(Pod pod, ElasticsearchFacts facts, Instant now) {
         if (facts.lists(pod)) {
             return !SickNodeRule.showsFault(pod, facts, now);
         }
-        return facts.pollFailure().isPresent()
+        return facts.noMaster().isPresent()
                 && facts.ownAnswerOf(pod).filter(OwnAnswer::isSound).isPresent();
     }
 
-    private static Optional<Silence> stored(Pod pod, ElasticCluster cluster, Observation seen) {
-        Optional<SilenceStatus> found = Optional.ofNullable(cluster.getStatus()).stream()
-                .flatMap(status -> status.plan().stream())
-                .filter(entry -> entry.node().equals(pod.getMetadata().getName()))
-                .map(NodePlanStatus::silence)
-                .filter(Objects::nonNull)
-                .findFirst();
+    /** A silence from before the start of the process was that of another one. */
+    private static Optional<Silence> stored(Pod pod, ElasticCluster cluster) {
         Instant started = StuckPods.runsSince(pod).orElseThrow();
-        Optional<Instant> since =
-                found.flatMap(status -> Timestamps.parse(status.since())).filter(time -> !time.isBefore(started));
-        if (since.isEmpty() || found.get().generation() == null) {
+        return Stream.ofNullable(cluster.getStatus())
+                .flatMap(status -> status.plan().stream())
+                .filter(entry -> entry.node().equals(pod.getMetadata().getName()) && entry.silence() != null)
+                .flatMap(entry -> read(entry.silence()).stream())
+                .filter(silence -> !silence.since.isBefore(started))
+                .findFirst();
+    }
+
+    private static Optional<Silence> read(SilenceStatus status) {
+        if (status.generation() == null || status.required() == null) {
             return Optional.empty();
         }
-        long generation = found.get().generation();
-        Optional<String> earlier = Optional.ofNullable(found.get().rolloutRestart());
-        Optional<String> latest = rolloutRestart(pod, seen);
-        boolean isRequested = generation(cluster) > generation
-                || (latest.isPresent() && !latest.equals(earlier))
-                || isClaimDeletedAfter(since.get(), pod, seen);
-        return Optional.of(new Silence(since.get(), generation, earlier, isRequested));
-    }
-
-    private static long generation(ElasticCluster cluster) {
-        return Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L);
-    }
-
-    private static Optional<String> rolloutRestart(Pod pod, Observation seen) {
-        return seen.statefulSet(Labels.pool(pod)).flatMap(RestartRequest::last).map(Digest::shortOf);
+        Requests before =
+                new Requests(status.generation(), status.required(), Optional.ofNullable(status.rolloutRestart()));
+        return Timestamps.parse(status.since()).map(since -> new Silence(since, before, false));
     }
 
     private static boolean isClaimDeletedAfter(Instant time, Pod pod, Observation seen) {
@@ -95,12 +117,13 @@ public record Silence(Instant since, long generation, Optional<String> rolloutRe
                 .isPresent();
     }
 
-    /** When it becomes more than a short interruption. */
-    public Instant lastsFrom() {
-        return since.plus(OwnAnswer.LASTING);
+    /** Whether it is more than a short interruption. */
+    boolean lasts(Instant now) {
+        return !now.isBefore(since.plus(OwnAnswer.LASTING));
     }
 
     public SilenceStatus toStatus() {
-        return new SilenceStatus(Timestamps.text(since), generation, rolloutRestart.orElse(null));
+        return new SilenceStatus(
+                Timestamps.text(since), before.generation, before.required, before.rolloutRestart.orElse(null));
     }
 }

@@ -98,7 +98,7 @@ public final class RemovalRules {
                             : PendingStep.describe(s, NOT_DRAINED, "is about to be drained: " + left));
         }
         if (node.member().isEmpty()) {
-            return SilentNodeRule.mayStillHaveShards(node);
+            return SilentNodeRule.mayStillHaveShards(node, s);
         }
         return !node.holdsShards() || s.isDraining(node)
                 ? Optional.empty()

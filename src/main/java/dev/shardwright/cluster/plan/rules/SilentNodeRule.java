@@ -5,8 +5,10 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.kubernetes.Timestamps;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,6 +17,9 @@ import java.util.Optional;
  * later request has made idle are replaced one at a time, because the others may come back meanwhile.
  */
 final class SilentNodeRule {
+
+    /** A kubelet removes a pod within seconds after its grace period. On a lost host, the pod stays for good. */
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
 
     private SilentNodeRule() {}
 
@@ -38,14 +43,20 @@ final class SilentNodeRule {
     }
 
     /** Elasticsearch lists no shard on a node that has left, so it would pass for drained. */
-    static Optional<String> mayStillHaveShards(NodeView node) {
-        return node.silence()
-                .filter(silence -> node.is(Intent.Remove) && node.holdsShards() && !silence.isRequested())
-                .map(SilentNodeRule::waitsForReturn);
+    static Optional<String> mayStillHaveShards(NodeView node, PlanContext s) {
+        if (!node.holdsShards() || node.silence().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isGivenUp = node.silence().get().isRequested()
+                || SickNodeRule.hasLostHostOrVolume(
+                        node.pod().orElseThrow(), s.seen().elasticsearch(), s.now());
+        return isGivenUp
+                ? Optional.empty()
+                : Optional.of(waitsForReturn(node.silence().get()));
     }
 
     private static String waitsForReturn(Silence silence) {
-        return describe(silence) + ", and may only be slow: waits until it is back, or until you edit the spec again";
+        return describe(silence) + ", and may only be slow: waits until it is back, or until you request a restart now";
     }
 
     private static String describe(Silence silence) {
@@ -64,16 +75,13 @@ final class SilentNodeRule {
             return true;
         }
         if (other.condition().state() == NodeCondition.State.Leaving) {
-            // A pod on a lost host never stops, so it must not hold a node that can be replaced.
-            return !isOnLostHost(other) || isOnLostHost(silent);
+            return Timestamps.parse(other.pod().get().getMetadata().getDeletionTimestamp())
+                    .filter(end -> s.now().isBefore(end.plus(OVERDUE)))
+                    .isPresent();
         }
         Instant since = silent.silence().orElseThrow().since();
         return !Timestamps.created(other.pod().get()).isBefore(since)
                 && other.member().isEmpty()
                 && !NodeCondition.hasEndedItsStart(other.pod().get(), s.seen().elasticsearch());
-    }
-
-    private static boolean isOnLostHost(NodeView node) {
-        return node.pod().filter(NodeCondition::isOnSilentHost).isPresent();
     }
 }

@@ -35,6 +35,11 @@ class MinReadyRuleTest {
                 .current(CHANGED);
     }
 
+    /** After a node has fallen silent, a user changes the spec of all pods again. */
+    private static Scene editedAgain(Scene scene) {
+        return scene.reconciledBefore(60).wantsWith("plugins: [analysis-icu]").edited();
+    }
+
     /** The plans, if the status has this for the changed node. */
     private static List<NodePlan> plans(Scene scene, String readyAt, String recoveredAt, int interruptions) {
         ElasticCluster cluster = scene.wanted();
@@ -104,7 +109,7 @@ class MinReadyRuleTest {
         assertThat(scene.blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
         scene.answers(a -> a.without(NEXT)).pod("es-master-0", pod -> pod.readySince("2026-05-01T11:59:50Z"));
         assertThat(scene.blockedBy(NEXT)).contains(NodeRule.NodeSilent);
-        assertThat(scene.reconciledBefore(60).edited().blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
+        assertThat(editedAgain(scene).blockedBy(NEXT)).contains(NodeRule.MinReadyNotReached);
     }
 
     @Test
@@ -133,10 +138,7 @@ class MinReadyRuleTest {
                         changing("").pod(NEXT, pod -> pod.crashing(1, "Error", "failed")),
                         changing("").pod(NEXT, pod -> pod.readyBesideBrokenHelper()),
                         changing("").pod(NEXT, pod -> pod.running().condition("Ready", "False", READY)),
-                        changing("")
-                                .answers(a -> a.without(NEXT))
-                                .reconciledBefore(60)
-                                .edited(),
+                        editedAgain(changing("").answers(a -> a.without(NEXT))),
                         changing("").answers(a -> a.shards("logs/0: es-data-0 !es-data-1")),
                         changing("ignoreRules: [ClusterNotHealthy]").answers(a -> a.shards("logs/0: -")),
                         changing("").world(world -> world.deleteClaim(NEXT))))

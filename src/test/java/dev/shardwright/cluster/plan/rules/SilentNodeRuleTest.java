@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SilentNodeRuleTest {
 
@@ -77,7 +78,60 @@ class SilentNodeRuleTest {
 
         assertThat(scene.blockedBy("es-all-2")).contains(NodeRule.DrainInProgress);
         assertThat(scene.sizes()).containsEntry("all", 3);
-        assertThat(scene.edited().sizes()).containsEntry("all", 2);
+        assertThat(scene.edited().sizes()).containsEntry("all", 3);
+        assertThat(scene.wantsWith("update: {restartTrigger: now, trial: Never}")
+                        .sizes())
+                .containsEntry("all", 2);
+    }
+
+    @Test
+    void silentNodeDoesNotPassForDrainedOfItsVolume() {
+        Scene scene = Scene.running("master 1 master", "all 3 data")
+                .pod(NODE, SickScene::noLongerReady)
+                .answers(a -> a.without(NODE).draining(NODE))
+                .world(world -> world.annotateClaim(NODE, Labels.REPLACE_VOLUME, "true"));
+
+        assertThat(scene.node(NODE).toStatus().drained()).isNull();
+        assertThat(scene.node(NODE).message()).contains("has been silent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paused: false", "update: {maxUnavailable: 2, trial: Never}", "volumeRetention: Delete"})
+    void editThatDoesNotConcernTheNodeIsNoRequest(String edit) {
+        Scene scene = answering(dropped(), State.SILENT, 60).changed().reconciledBefore(60);
+
+        assertThat(scene.wantsWith(edit).edited().blockedBy(NODE)).contains(NodeRule.NodeSilent);
+        assertThat(scene.wants("master 1 master", "all 3 data").replaced()).isEmpty();
+    }
+
+    /** A changed Secret gives the pods another revision in the same generation. */
+    @Test
+    void newRevisionWithoutAnEditIsNoRequest() {
+        Scene scene = answering(dropped(), State.SILENT, 60).reconciledBefore(60);
+
+        assertThat(scene.changed().blockedBy(NODE)).contains(NodeRule.NodeSilent);
+    }
+
+    @Test
+    void requestSurvivesAFailedPoll() {
+        Scene scene = thenChanged(answering(dropped(), State.NO_MASTER, 60));
+        ElasticsearchFacts outside = scene.observe().elasticsearch();
+        scene.facts(alone(FailureKind.TIMED_OUT).observe().elasticsearch());
+
+        answering(scene, State.NO_MASTER, 60).reconciledBefore(5);
+
+        assertThat(scene.facts(outside).replaced()).containsExactly(NODE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_MASTER, 8.19.21, true", "NO_MASTER, 8.19.0, false", "SILENT, 8.19.21, false"})
+    void nodeThatWakesIsUpgradedIfAllMembersRefuseItsVersion(State state, String ofMaster, boolean isReplaced) {
+        Scene scene = dropped()
+                .version("8.19.0", "8.19.21")
+                .current(SECOND, "es-master-0")
+                .answers(a -> a.version(SECOND, "8.19.21").version("es-master-0", ofMaster));
+
+        assertThat(answering(scene, state, 60).replaced().contains(NODE)).isEqualTo(isReplaced);
     }
 
     @ParameterizedTest
@@ -185,6 +239,7 @@ class SilentNodeRuleTest {
     @Test
     void nodeThatWakesMeanwhileIsJudgedAgain() {
         Scene scene = thenChanged(bothSilent()).current(SECOND).pod(SECOND, Pods::ready);
+        scene.facts(alone(FailureKind.NO_MASTER).observe().elasticsearch());
         answering(scene, State.NO_MASTER, 50).reconciledBefore(1);
         assertThat(scene.replaced()).isEmpty();
 
@@ -218,14 +273,19 @@ class SilentNodeRuleTest {
     void lostHostNeedsNoRequest() {
         Scene scene = dropped().pod(NODE, SilentNodeRuleTest::onLostHost);
 
-        assertThat(scene.changed().replaced()).containsExactly(NODE);
+        assertThat(scene.changed().replaced()).isEmpty();
+        assertThat(scene.reconciledBefore(60).replaced()).containsExactly(NODE);
         assertThat(scene.plan().down()).containsExactly(NODE);
+
+        answering(scene, State.NO_MASTER, 60);
+        assertThat(scene.replaced()).as("its host is back").isEmpty();
+        assertThat(scene.plan().down()).isEmpty();
     }
 
     @Test
     void podThatCannotStopOnALostHostDoesNotHoldTheCure() {
-        Scene scene = dropped().answers(a -> a.without(SECOND)).pod(SECOND, pod -> onLostHost(pod)
-                .leaving());
+        Scene scene = dropped().answers(a -> a.without(SECOND)).pod(SECOND, pod -> SickScene.noLongerReady(pod)
+                .leavingAt(NOW.minusSeconds(90).toString()));
 
         assertThat(thenChanged(answering(scene, State.SILENT, 60)).replaced()).containsExactly(NODE);
     }
@@ -239,6 +299,14 @@ class SilentNodeRuleTest {
                         .plan()
                         .down())
                 .isEmpty();
+    }
+
+    @Test
+    void slowStartOpensNoDisruptionBudget() {
+        Scene scene = dropped().pod(NODE, Pods::running);
+
+        assertThat(answering(scene, State.CLOSED, 900).plan().down()).isEmpty();
+        assertThat(answering(scene, State.NO_MASTER, 900).plan().down()).containsExactly(NODE);
     }
 
     @Test
