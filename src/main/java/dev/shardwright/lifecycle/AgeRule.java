@@ -38,11 +38,10 @@ final class AgeRule {
     }
 
     private static Optional<Instant> named(IndexDetails index, NameDate dates, IndexFacts facts) {
-        boolean isAmbiguous = facts.stream(index.name()).isEmpty()
-                && created(index)
-                        .filter(time -> dates.mayBeMonth(index.name(), time))
-                        .isPresent();
-        return isAmbiguous ? Optional.empty() : dates.end(index.name());
+        // The index of a data stream counts from its rollover at the earliest.
+        return facts.stream(index.name()).isPresent()
+                ? dates.end(index.name())
+                : dates.end(index.name(), created(index));
     }
 
     private static Optional<Instant> created(IndexDetails index) {

@@ -5,7 +5,6 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
@@ -14,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,17 +111,33 @@ record NameDate(Pattern pattern, List<String> fields, RestOfName rest) {
     }
 
     /**
-     * Whether a name with a week may mean a month. 2026.12 can be both, so the creation of the index decides: it is
-     * after that week, and in that month.
+     * As {@link #end(String)}, but a week that can be a month lasts until the end of that month. 2026.12 can be both,
+     * unless the index was created for that week.
      */
-    boolean mayBeMonth(String name, Instant created) {
-        YearMonth month = YearMonth.from(created.atOffset(ZoneOffset.UTC));
-        return isWeekly()
-                && dates(name).stream()
-                        .anyMatch(date -> !created.isBefore(date.end())
-                                && date.text().group().chars().noneMatch(Character::isLetter)
-                                && year(date.text()) == month.getYear()
-                                && number("ww", date.text()) == month.getMonthValue());
+    Optional<Instant> end(String name, Optional<Instant> created) {
+        return end(name).map(end -> dates(name).stream()
+                .filter(date -> canBeMonth(date.text())
+                        && created.filter(time -> provesWeek(date, time)).isEmpty())
+                .map(date -> endOfMonth(date.text()))
+                .reduce(end, BinaryOperator.maxBy(Comparator.naturalOrder())));
+    }
+
+    private boolean canBeMonth(MatchResult found) {
+        return isWeekly() && number("ww", found) <= 12 && found.group().chars().noneMatch(Character::isLetter);
+    }
+
+    /** In the time zone of a writer, the week can begin on the day before. The first week begins with its month. */
+    private boolean provesWeek(Found week, Instant created) {
+        return number("ww", week.text()) > 1
+                && created.isBefore(week.end())
+                && !created.isBefore(week.end().minus(8, ChronoUnit.DAYS));
+    }
+
+    private Instant endOfMonth(MatchResult week) {
+        return LocalDate.of(year(week), number("ww", week), 1)
+                .plusMonths(1)
+                .atStartOfDay()
+                .toInstant(ZoneOffset.UTC);
     }
 
     /** A part of a name that matches the pattern, and the end of its period. */
