@@ -123,10 +123,7 @@ public final class EnvironmentSettings {
         return !found.equals(harmless(template).stream().collect(toMap(EnvVar::getName, EnvironmentSettings::text)));
     }
 
-    /**
-     * The required variables, if one must be changed. Versions before 8.1 do not have the discovery type multi-node, and
-     * their start script ignores empty variables.
-     */
+    /** The required variables, if one must be changed. */
     private static List<EnvVar> harmless(PodTemplateSpec template) {
         boolean none = elasticsearch(template)
                 .allMatch(c -> UserContainers.each(c.getEnvFrom()).findAny().isEmpty()
@@ -143,10 +140,13 @@ public final class EnvironmentSettings {
                 .toList();
     }
 
-    /** The variables that replace those of envFrom for a setting. Before 8.1 they are empty, and so have no effect. */
+    /**
+     * The variables that replace those of envFrom for a setting. Before 8.3 they are empty: the start script ignores empty
+     * variables, and a node does not start with a value in both spellings.
+     */
     public static Stream<EnvVar> overriding(String setting, String value, String version) {
         boolean ignored = ElasticVersion.parse(version)
-                .filter(known -> !known.atLeast(8, 1))
+                .filter(known -> !known.atLeast(8, 3))
                 .isPresent();
         return Stream.of(setting, variable(setting)).map(name -> new EnvVar(name, ignored ? null : value, null));
     }

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The variables that override envFrom in a cluster that has formed must be valid in its version. */
 class BootstrapVariablesTest {
-    /** A node of 8.0 does not start with the discovery type multi-node. Its start script ignores empty variables. */
+    /** Before 8.3, a node does not start with a value in both spellings. Its start script ignores empty variables. */
     @ParameterizedTest
-    @CsvSource({"7.17.29,", "8.0.0,", "8.1.1, multi-node", "8.19.21, multi-node"})
+    @CsvSource({"7.17.29,", "8.0.0,", "8.1.1,", "8.2.3,", "8.3.0, multi-node", "8.19.21, multi-node"})
     void discoveryTypeIsOneThatTheVersionKnows(String version, String value) {
         RenderedPod pod = RenderedPod.of(version, RenderedPod.container("envFrom: [{configMapRef: {name: mine}}]"));
         PodTemplateSpec formed = EnvironmentSettings.withoutBootstrapSettings(pod.template());

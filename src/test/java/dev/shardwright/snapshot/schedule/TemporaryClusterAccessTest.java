@@ -107,7 +107,7 @@ class TemporaryClusterAccessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9.5.3, []", "7.17.29, ''"})
+    @CsvSource({"9.5.3, []", "8.3.0, []", "8.2.3, ''", "8.1.0, ''", "7.17.29, ''"})
     void anonymousAccessThatEnvFromMayBringIsOverridden(String version, String none) {
         ElasticCluster copy = copy(version, "", container("envFrom: [{configMapRef: {name: settings}}]"));
         assertThat(UserSettings.of(copy, pool(copy)).entries())
