@@ -43,19 +43,9 @@ public final class PlanExecutor {
 
     /**
      * Creates an executor. {@code applier} applies objects, {@code actions} does the other steps, {@code claimCheck} is
-     * used before a pool gets more nodes, {@code elasticsearch} requests changes of Elasticsearch, and {@code registry}
-     * has the official images.
+     * used before a pool gets more nodes, {@code elasticsearch} requests changes of Elasticsearch, {@code registry}
+     * has the official images, and {@code operatorNamespace} has the operator's pods.
      */
-    public PlanExecutor(
-            Applier applier,
-            KubernetesActions actions,
-            ClaimCheck claimCheck,
-            ElasticsearchSteps elasticsearch,
-            String registry) {
-        this(applier, actions, claimCheck, elasticsearch, registry, "default");
-    }
-
-    /** Creates an executor for an operator whose pods are in this namespace. */
     public PlanExecutor(
             Applier applier,
             KubernetesActions actions,

@@ -228,7 +228,8 @@ class MovingPodsTest {
                         new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
                         new ClaimCheck(kubernetes, kubernetes),
                         (cluster, requested) -> steps.addAll(requested),
-                        "registry.example")
+                        "registry.example",
+                        "default")
                 .act(scene.wanted(), scene.observe(), plan, Fixtures.noCredentials());
     }
 

@@ -112,7 +112,8 @@ public final class SimOperator {
                     new KubernetesActions(kubernetes, informers, expectations),
                     new ClaimCheck(kubernetes, informers),
                     monitor,
-                    ElasticClusterSpec.REGISTRY);
+                    ElasticClusterSpec.REGISTRY,
+                    "default");
             reconcile = factory.make(new ReconcileSteps(
                     clock,
                     new Observer(informers, new SimExternalState(infrastructure, clock, monitor::facts), expectations),
