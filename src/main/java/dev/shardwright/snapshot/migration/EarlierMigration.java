@@ -11,6 +11,7 @@ import dev.shardwright.workflow.WaitingException;
 import dev.shardwright.workflow.Workflow;
 import dev.shardwright.workflow.WorkflowRun;
 import dev.shardwright.workflow.reconcile.FinishedWorkflow;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds out from the marks in both clusters whether a Migration has run before, and its status was lost. */
@@ -40,29 +41,17 @@ record EarlierMigration(
                 && references.service(migration).isEmpty()) {
             traffic.pointingTo(migration.getSpec().target(), Optional.empty()).ifPresent(references::apply);
         }
-        if (mark.isEmpty()) {
-            return Optional.empty();
-        }
-        MarkedIndicesRule.Accepted own;
-        try {
-            own = ownPart(mark.get());
-        } catch (WaitingException e) {
-            own = MarkedIndicesRule.byNames(migration.getSpec()).accept(mark.get());
-        }
-        return Optional.of(report().succeededBefore(own));
+        return mark.map(report()::succeededBefore);
     }
 
-    /** The source is asked unless the spec names all that the mark has. */
-    private MarkedIndicesRule.Accepted ownPart(MigrationMark mark) {
+    /** The part of these indices of a mark that the Migration may open. The source is asked unless the spec names all. */
+    MarkedIndicesRule.Accepted<String> ownBlocks(List<String> blocked) {
         MigrationSpec spec = run.resource().getSpec();
-        MarkedIndicesRule.Accepted named = MarkedIndicesRule.byNames(spec).accept(mark);
-        if (named.refused().isEmpty() && mark.policies().isEmpty()) {
-            return named;
-        }
-        SourceIndices source = clusters.sourceIndices(spec.indices());
-        return MarkedIndicesRule.bySource(
-                        spec, source, new TargetPolicies(run.resource(), references, clusters).pending(source))
-                .accept(mark);
+        MarkedIndicesRule rule = new MarkedIndicesRule(spec);
+        MarkedIndicesRule.Accepted<String> named = rule.blocks(blocked, List.of());
+        return named.refused().isEmpty()
+                ? named
+                : rule.blocks(blocked, clusters.sourceIndices(spec.indices()).indices());
     }
 
     private Optional<MigrationStatus> unfinished() {
@@ -84,7 +73,8 @@ record EarlierMigration(
         boolean usesTarget =
                 new TrafficSwitch(migration).pointsTo(migration.getSpec().target(), references.service(migration));
         if (mark.get().state() == MigrationMark.State.Blocked && !usesTarget) {
-            return Optional.of(report().interrupted(ownPart(mark.get())));
+            return Optional.of(
+                    report().interrupted(mark.get(), ownBlocks(mark.get().blocked())));
         }
         return Optional.of(
                 report().putBack("a Migration of this name has started to switch the application to the target at "

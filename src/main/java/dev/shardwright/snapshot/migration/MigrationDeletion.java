@@ -76,7 +76,10 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            context.policies().start();
+            String remark = context.policies().start().remark();
+            if (!remark.isEmpty()) {
+                references.warn(deleted, SnapshotReason.LeftBehind, "the Migration is deleted" + remark);
+            }
         } catch (WaitingException e) {
             TargetPolicies.message(deleted.getStatus().pendingPolicies())
                     .ifPresent(message -> references.warn(deleted, SnapshotReason.LeftBehind, message));

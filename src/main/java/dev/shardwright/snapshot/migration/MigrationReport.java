@@ -179,7 +179,7 @@ final class MigrationReport {
                         + ", nothing had been written to the source since the last snapshot");
     }
 
-    MigrationStatus switched() {
+    MigrationStatus switched(String remark) {
         MigrationStatusBuilder ended =
                 next().phase(Phase.Switched).finishedAt(text()).pendingPolicies(List.of());
         return succeeded(
@@ -188,7 +188,7 @@ final class MigrationReport {
                 SnapshotReason.Switched,
                 before.documents()
                         + " documents are on the target as they were on the source when writes were blocked; "
-                        + before.blockedIndices().size() + " indices of the source stay blocked");
+                        + before.blockedIndices().size() + " indices of the source stay blocked" + remark);
     }
 
     /** The Migration has failed, and its changes are being set back, if there are any. */
@@ -197,25 +197,33 @@ final class MigrationReport {
     }
 
     /** The source accepts writes again. */
-    MigrationStatus writable() {
-        return stillFailed(next().phase(Phase.RollingBack).blockedAt(null).blockedIndices(List.of()));
+    MigrationStatus writable(String remark) {
+        return stillFailed(next().phase(Phase.RollingBack).blockedAt(null).blockedIndices(List.of()), remark);
     }
 
     /** All changes were set back. */
     MigrationStatus rolledBack() {
         return stillFailed(
-                next().phase(Phase.Ended).finishedAt(text()).switchedAt(null).pendingPolicies(List.of()));
+                next().phase(Phase.Ended).finishedAt(text()).switchedAt(null).pendingPolicies(List.of()), "");
     }
 
     // ---- a Migration that was created again
 
-    /** The result of the earlier resource. A switch can still be rolled back. */
-    MigrationStatus succeededBefore(MarkedIndicesRule.Accepted accepted) {
-        MigrationMark mark = accepted.mark();
+    /** Whether the status is that of {@link #succeededBefore}. Its indices must be checked before they are changed. */
+    static boolean isFromMark(Migration migration) {
+        return Conditions.find(migration, COPIED)
+                .map(Condition::getReason)
+                .filter(reason -> reason.equals(SnapshotReason.Switched.name())
+                        || reason.equals(SnapshotReason.AlreadyRestored.name()))
+                .isPresent();
+    }
+
+    /** The result of the earlier resource, with all entries of its mark. A switch can still be rolled back. */
+    MigrationStatus succeededBefore(MigrationMark mark) {
         boolean isSwitched = migration.getSpec().cutover() != null;
         SnapshotReason reason = isSwitched ? SnapshotReason.Switched : SnapshotReason.AlreadyRestored;
-        String message = "a Migration of this name has succeeded at " + mark.at()
-                + ". Nothing was copied or blocked now" + accepted.remark();
+        String message =
+                "a Migration of this name has succeeded at " + mark.at() + ". Nothing was copied or blocked now";
         MigrationStatusBuilder done = recalled(mark)
                 .switchedAt(isSwitched ? mark.at() : null)
                 .pendingPolicies(mark.policies())
@@ -228,9 +236,9 @@ final class MigrationReport {
     }
 
     /** The earlier resource has blocked writes and has not switched the application. They are being allowed again. */
-    MigrationStatus interrupted(MarkedIndicesRule.Accepted accepted) {
+    MigrationStatus interrupted(MigrationMark mark, MarkedIndicesRule.Accepted<String> accepted) {
         return succeeded(
-                recalled(accepted.mark()).phase(Phase.RollingBack),
+                recalled(mark).blockedIndices(accepted.own()).phase(Phase.RollingBack),
                 "False",
                 SnapshotReason.PutBack,
                 "a Migration of this name was interrupted before the switch, while it blocked writes. The source has the"
@@ -250,9 +258,9 @@ final class MigrationReport {
                 .documents(mark.documents());
     }
 
-    private MigrationStatus stillFailed(MigrationStatusBuilder failed) {
+    private MigrationStatus stillFailed(MigrationStatusBuilder failed, String remark) {
         Condition why = failure().orElseThrow();
-        return succeeded(failed, "False", why::getReason, why.getMessage());
+        return succeeded(failed, "False", why::getReason, why.getMessage() + remark);
     }
 
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase) {

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.workflow.WaitingException;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Optional;
 
 /** The steps of a Migration that let the source accept writes again: an interruption, and a roll-back. */
@@ -16,7 +17,7 @@ final class RollBackSteps {
 
     /** The source accepts writes again, and the Migration waits. */
     void interruptCutover() {
-        allowWrites(context.report().reopened());
+        allowWrites(context.status().blockedIndices(), context.report().reopened());
     }
 
     void rollBack() {
@@ -48,8 +49,12 @@ final class RollBackSteps {
                 context.traffic().pointingTo(context.spec().source(), service).ifPresent(context.references()::apply);
             }
         }
-        if (!context.status().blockedIndices().isEmpty()) {
-            allowWrites(context.report().writable());
+        List<String> blocked = context.status().blockedIndices();
+        if (!blocked.isEmpty()) {
+            MarkedIndicesRule.Accepted<String> accepted = MigrationReport.isFromMark(context.migration())
+                    ? context.earlier().ownBlocks(blocked)
+                    : MarkedIndicesRule.Accepted.whole(blocked);
+            allowWrites(accepted.own(), context.report().writable(accepted.remark()));
         }
     }
 
@@ -62,9 +67,9 @@ final class RollBackSteps {
     }
 
     /** The Secrets are needed until the status says that the source accepts writes. */
-    private void allowWrites(MigrationStatus open) {
+    private void allowWrites(List<String> indices, MigrationStatus open) {
         if (!context.status().blockedIndices().isEmpty()) {
-            context.clusters().allowWrites(context.status().blockedIndices());
+            context.clusters().allowWrites(indices);
             context.mark(MigrationMark.State.Open, context.clusters().source());
         }
         context.write(open);

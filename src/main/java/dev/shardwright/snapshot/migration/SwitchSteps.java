@@ -51,7 +51,7 @@ final class SwitchSteps {
         }
         context.write(
                 context.status().pendingPolicies().isEmpty()
-                        ? context.report().switched()
+                        ? context.report().switched("")
                         : context.report().at(Phase.StartingPolicies));
     }
 
@@ -87,7 +87,7 @@ final class SwitchSteps {
     void startPolicies() {
         context.markLater();
         context.mark(MigrationMark.State.Succeeded, context.clusters().target());
-        context.policies().start();
-        context.write(context.report().switched());
+        String remark = context.policies().start().remark();
+        context.write(context.report().switched(remark));
     }
 }

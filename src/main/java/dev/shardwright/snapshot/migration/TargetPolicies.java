@@ -13,6 +13,7 @@ import dev.shardwright.elasticsearch.definition.Definition;
 import dev.shardwright.elasticsearch.index.IndexDetails;
 import dev.shardwright.elasticsearch.index.IndexList;
 import dev.shardwright.kubernetes.ShortList;
+import dev.shardwright.snapshot.migration.MarkedIndicesRule.Accepted;
 import dev.shardwright.snapshot.restore.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.workflow.WaitingException;
@@ -27,16 +28,23 @@ import java.util.TreeMap;
  * it continues there when it gets the name of the policy again.
  */
 record TargetPolicies(Migration migration, MigrationReferences references, MigrationClusters clusters) {
+    private static final String WAY_OUT =
+            "Or set spec.ignoreIndexSettings: [" + POLICY + "] to finish without the policies";
+
     /** The message about policies that may not have been started; empty if there are none. */
     static Optional<String> message(List<PendingPolicy> pending) {
         return pending.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Indices of the target may have no lifecycle policy yet. Set their " + POLICY + " to: "
-                        + ShortList.of(
-                                pending.stream()
-                                        .map(policy -> policy.name() + " (" + ShortList.of(policy.indices(), 3) + ")")
-                                        .toList(),
-                                5));
+                        + list(pending));
+    }
+
+    private static String list(List<PendingPolicy> pending) {
+        return ShortList.of(
+                pending.stream()
+                        .map(policy -> policy.name() + " (" + ShortList.of(policy.indices(), 3) + ")")
+                        .toList(),
+                5);
     }
 
     /** The policies for after the switch, also for the copies of indices that the source has deleted since. */
@@ -75,17 +83,42 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     /** Gives each index its pending policy, unless it has one. A target without ILM does not know the setting. */
-    void start() {
+    Accepted<PendingPolicy> start() {
         if (isUnwanted()
                 || new ClusterDefinitions(clusters.target())
                         .all(Definition.Kind.LifecyclePolicy)
                         .isEmpty()) {
-            return;
+            return Accepted.whole(List.of());
         }
+        List<PendingPolicy> pending = migration.getStatus().pendingPolicies();
+        Accepted<PendingPolicy> accepted =
+                MigrationReport.isFromMark(migration) ? ownPart(pending) : Accepted.whole(pending);
         Map<String, Optional<String>> wanted = new TreeMap<>();
-        migration.getStatus().pendingPolicies().forEach(policy -> policy.indices()
-                .forEach(index -> wanted.put(index, Optional.of(policy.name()))));
-        set(wanted, "Or set spec.ignoreIndexSettings: [" + POLICY + "] to finish without the policies");
+        accepted.own()
+                .forEach(policy -> policy.indices().forEach(index -> wanted.put(index, Optional.of(policy.name()))));
+        set(wanted, WAY_OUT);
+        return accepted;
+    }
+
+    /** Only an answer of the source refuses a policy of a mark. Without one, the names must show all, or the workflow waits. */
+    private Accepted<PendingPolicy> ownPart(List<PendingPolicy> marked) {
+        MarkedIndicesRule rule = new MarkedIndicesRule(migration.getSpec());
+        try {
+            return rule.policiesBySource(
+                    marked,
+                    pending(clusters.sourceIndices(migration.getSpec().indices())),
+                    MigrationMark.read(migration, clusters.source()));
+        } catch (WaitingException e) {
+            Accepted<PendingPolicy> named =
+                    rule.policiesByNames(marked, migration.getStatus().blockedIndices());
+            if (named.refused().isEmpty()) {
+                return named;
+            }
+            throw new WaitingException(
+                    e.reason(),
+                    "the source must confirm the lifecycle policies " + list(marked) + ": " + e.getMessage() + ". "
+                            + WAY_OUT);
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.FakeMarks;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Migration that is created again without its status. */
 class MigrationPutBackTest {
+    private static final String RENAME = "rename: {pattern: '(.+)', replacement: 'new-$1'}";
+
     private static ControlledMigration migration() {
         ControlledMigration world = new ControlledMigration("cutover: {move: Proceed, service: {name: search}}");
         world.stopAfter(36_000);
@@ -89,7 +92,8 @@ class MigrationPutBackTest {
         forge(world, MigrationMark.State.Succeeded, List.of(), List.of(new PendingPolicy(policy, List.of(index))));
         world.migrate();
         assertThat(other.settings).doesNotContainKey(Application.POLICY);
-        assertThat(world.condition("Succeeded").getMessage()).contains("would not make", index);
+        assertThat(world.condition("Succeeded").getMessage())
+                .contains(isSourceGone ? "must confirm" : "would not make", index);
     }
 
     @Test
@@ -101,6 +105,107 @@ class MigrationPutBackTest {
         world.migrate();
         assertThat(world.blocked()).containsExactly("orders");
         assertThat(world.condition("Succeeded").getMessage()).contains("would not make", "orders");
+    }
+
+    @Test
+    void rollBackLiftsNoBlockOfOtherIndicesForAForgedMark() {
+        ControlledMigration world = new ControlledMigration("cutover: {move: Proceed}", "indices: [logs]");
+        world.stopAfter(3600);
+        world.source.indices.values().forEach(index -> index.settings.put(SourceIndices.BLOCK, "true"));
+        forge(world, MigrationMark.State.Succeeded, List.of("logs", "orders"), List.of());
+        assertThat(world.migrate() && world.complete()).isTrue();
+        assertThat(world.move(Cutover.Move.RollBack).migrate()).isTrue();
+        assertThat(world.blocked()).containsExactly("orders");
+        assertThat(world.condition("Succeeded").getMessage()).contains("would not make", "orders");
+    }
+
+    private static ControlledMigration withAlias(String field) {
+        ControlledMigration world = new ControlledMigration("cutover: {move: Proceed}", field);
+        world.source.indices.values().forEach(index -> index.aliases.put("app", false));
+        return world;
+    }
+
+    /** The status and the children are lost when the target has the mark, and no policy has started. */
+    private static ControlledMigration lostBeforeThePolicies(String field) {
+        ControlledMigration world = withAlias(field).clientFor(MigrationStatus.Phase.StartingPolicies);
+        world.operator.lose("putSettings");
+        world.run(Duration.ofMinutes(1));
+        world.operator.disturb(0);
+        world.children.snapshots.clear();
+        world.children.restores.clear();
+        world.putBack(PutBack.FromGit);
+        return world;
+    }
+
+    private static List<String> managed(ControlledMigration world) {
+        return new Application(world.target, world.targetDefinitions).managed();
+    }
+
+    private static void runWithSource(ControlledMigration world, boolean isReachable) {
+        world.source.isUnreachable = !isReachable;
+        world.stopAfter(600);
+        world.migrate();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"indices: [app]", "indices: [logs, app]", RENAME})
+    void policiesStartAlthoughTheSourceDoesNotAnswerAtFirst(String field) {
+        ControlledMigration world = lostBeforeThePolicies(field);
+        runWithSource(world, false);
+        assertThat(world.condition("Succeeded").getMessage()).doesNotContain("would not make");
+        runWithSource(world, true);
+        assertThat(world.result()).isEqualTo("True Switched");
+        assertThat(managed(world)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"indices: []", RENAME})
+    void policiesOfIndicesThatTheSpecNamesNeedNoSource(String field) {
+        ControlledMigration world = lostBeforeThePolicies(field);
+        runWithSource(world, false);
+        assertThat(world.result()).isEqualTo("True Switched");
+        assertThat(managed(world)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"indices: []", RENAME})
+    void copyThatTheSourceHasDeletedSinceGetsItsPolicy(String field) {
+        ControlledMigration world = lostBeforeThePolicies(field);
+        world.source.indices.remove("orders");
+        runWithSource(world, true);
+        assertThat(managed(world)).hasSize(2);
+    }
+
+    @Test
+    void waitForASourceThatIsGoneEndsAsAdvised() {
+        String ignore = "ignoreIndexSettings: [index.lifecycle.name]";
+        ControlledMigration world = lostBeforeThePolicies("indices: [app]");
+        runWithSource(world, false);
+        assertThat(world.status().waitingFor()).contains("month (logs, orders)", ignore);
+        world.change(Migrations.withSpec(world.resource, "cutover: {move: Proceed}", "indices: [app]", ignore));
+        runWithSource(world, false);
+        assertThat(world.result()).isEqualTo("True Switched");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"indices: [app]", "indices: [app, orders]", "indices: [logs, app]"})
+    void rollBackOpensTheIndicesOfAnAliasAlthoughTheSourceDidNotAnswerAtFirst(String field) {
+        ControlledMigration world = withAlias(field);
+        assertThat(world.run(Duration.ofHours(1)).complete()).isTrue();
+        world.putBack(PutBack.FromGit);
+        runWithSource(world, false);
+        assertThat(world.result()).isEqualTo("True Switched");
+        runWithSource(world.move(Cutover.Move.RollBack), true);
+        assertThat(world.blocked()).isEmpty();
+    }
+
+    @Test
+    void rollBackWithItsStatusOpensAnIndexThatHasLeftTheAlias() {
+        ControlledMigration world = withAlias("indices: [app]").run(Duration.ofHours(1));
+        assertThat(world.blocked()).contains("orders");
+        world.source.indices.get("orders").aliases.clear();
+        runWithSource(world.move(Cutover.Move.RollBack), true);
+        assertThat(world.blocked()).isEmpty();
     }
 
     @Test
