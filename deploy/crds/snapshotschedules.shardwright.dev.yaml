@@ -126,9 +126,9 @@ spec:
                         \ its volumes. Only for repositories with clusterRef: version,\
                         \ image, config, pod template and secure settings are copied\
                         \ from that cluster, and the pods use its service account.\
-                        \ It admits only the operator, and has none of the logins\
-                        \ of that cluster. The drill ends if its repository is not\
-                        \ ready after an hour. The operator needs an additional permission:\
+                        \ It has its own NetworkPolicy, and none of the logins of\
+                        \ that cluster. The drill ends if its repository is not ready\
+                        \ after an hour. The operator needs an additional permission:\
                         \ deploy/drill-clusters."
                       properties:
                         replicas:

@@ -12,7 +12,10 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import java.util.List;
 import java.util.Map;
 
-/** The NetworkPolicy of the temporary cluster of a drill. It admits only the operator and the nodes of that cluster. */
+/**
+ * The NetworkPolicy of the temporary cluster of a drill. It admits the operator and the nodes of that cluster. It cannot
+ * exclude what another policy admits, or the host of a pod.
+ */
 public final class DrillNetworkPolicy {
     /** The selector of the operator's Deployment, in the manifests and in the chart. */
     private static final Map<String, String> OPERATOR = Map.of("app.kubernetes.io/name", "shardwright-operator");
