@@ -1,6 +1,7 @@
 package dev.shardwright.elasticsearch.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.elasticsearch.answer.FlatSettings;
 import dev.shardwright.elasticsearch.http.Request;
 import java.util.Collection;
@@ -25,7 +26,8 @@ public record DynamicSettings(
 
     /** The request with which a user removes these settings. */
     public static String removal(Collection<String> names) {
-        String nulls = names.stream().map(name -> "\"" + name + "\": null").collect(Collectors.joining(", ", "{", "}"));
+        String nulls =
+                names.stream().map(name -> new TextNode(name) + ": null").collect(Collectors.joining(", ", "{", "}"));
         return "PUT /_cluster/settings {\"persistent\": " + nulls + ", \"transient\": " + nulls + "}";
     }
 

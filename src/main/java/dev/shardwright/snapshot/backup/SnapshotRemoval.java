@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.status.EventWriter;
@@ -98,7 +99,7 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
                     "snapshot " + status.snapshot() + " is kept in repository " + repository
                             + ": its deletionPolicy Delete is from an earlier version of the operator, not from a user."
                             + " To delete it, and lose what no other snapshot has: DELETE /_snapshot/" + repository
-                            + "/" + status.snapshot());
+                            + "/" + UrlText.of(status.snapshot()));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.ErrorText;
 import dev.shardwright.connection.TargetCluster;
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.elasticsearch.answer.Done;
 import dev.shardwright.elasticsearch.answer.Outcome;
 import dev.shardwright.elasticsearch.data.DataApi;
@@ -104,7 +105,8 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                         ConnectionReason.Refused,
                         "the lifecycle of data stream " + stream + " could not be disabled, and may delete restored"
                                 + " indices: " + ErrorText.of(why)
-                                + " To continue, remove it: DELETE /_data_stream/" + stream + "/_lifecycle");
+                                + " To continue, remove it: DELETE /_data_stream/" + UrlText.of(stream)
+                                + "/_lifecycle");
             }
         }
         return record.with(record.coverage().toBuilder().lifecycles(disabled).build());

@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatusBuilder;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
+import dev.shardwright.elasticsearch.UrlText;
 import dev.shardwright.kubernetes.Origin;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.errors.Rejection;
@@ -135,7 +136,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                     SnapshotReason.TakenForAnother,
                     "the snapshot in the repository was taken for another Snapshot of this name, perhaps in another"
                             + " Kubernetes cluster, and is not deleted. It may be the only backup there. If it is not needed: DELETE /_snapshot/"
-                            + repository + "/" + name + ", then delete this resource");
+                            + repository + "/" + UrlText.of(name) + ", then delete this resource");
             return;
         }
         String note = result == ExpiredSnapshot.Result.Missing
