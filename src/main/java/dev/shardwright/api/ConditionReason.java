@@ -76,8 +76,8 @@ public enum ConditionReason implements Reason {
     NodeUnhealthy(
             Stalled,
             "True",
-            "a node runs, but serves nothing: it hangs, or its volume takes no writes",
-            "run the command in the message. See [NodesMissing](runbooks/NodesMissing.md)"),
+            "a node runs, but serves nothing: it hangs or pauses, or its volume takes no writes",
+            "if it does not come back, run the command in the message. See [NodesMissing](runbooks/NodesMissing.md)"),
     NodeSuspended(
             Stalled,
             "True",
