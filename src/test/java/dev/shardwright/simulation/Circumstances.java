@@ -6,6 +6,7 @@ import java.util.List;
 public final class Circumstances {
     private List<String> causes = List.of();
     private boolean endsByItself;
+    private boolean healthy;
 
     /** From now on, only a person can end a wait. A message names its cause if it has one of these texts. */
     void needsPerson(String... texts) {
@@ -17,15 +18,25 @@ public final class Circumstances {
         endsByItself = true;
     }
 
+    /** From now on, nothing is wrong with the cluster, however long something takes. */
+    void staysHealthy() {
+        healthy = true;
+    }
+
     /** From now on, nothing is known about waits. */
     void forget() {
         causes = List.of();
         endsByItself = false;
+        healthy = false;
     }
 
     /** Whether a message names the cause. If none is known, any text does. */
     public boolean isNamedIn(String message) {
         return causes.isEmpty() ? !message.isBlank() : causes.stream().anyMatch(message::contains);
+    }
+
+    public boolean knowsHealthy() {
+        return healthy;
     }
 
     public boolean endsByItself() {

@@ -69,6 +69,21 @@ public final class Convergence {
         return convergence.differences;
     }
 
+    /** Whether the spec has a node with this name. */
+    public static boolean isWanted(World world, String node) {
+        return wanted(world.resource().live().getSpec()).containsKey(node);
+    }
+
+    private static Map<String, NodePool> wanted(ElasticClusterSpec spec) {
+        Map<String, NodePool> pools = new TreeMap<>();
+        for (NodePool pool : spec.nodePools()) {
+            for (int i = 0; i < pool.replicas(); i++) {
+                pools.put(Names.node(SimResource.NAME, pool.name(), i), pool);
+            }
+        }
+        return pools;
+    }
+
     private void operator() {
         ElasticClusterStatus status = world.resource().live().getStatus();
         boolean settled = world.guarantees()
@@ -95,12 +110,7 @@ public final class Convergence {
 
     private void nodes() {
         ElasticClusterSpec spec = world.resource().live().getSpec();
-        Map<String, NodePool> wanted = new TreeMap<>();
-        for (NodePool pool : spec.nodePools()) {
-            for (int i = 0; i < pool.replicas(); i++) {
-                wanted.put(Names.node(SimResource.NAME, pool.name(), i), pool);
-            }
-        }
+        Map<String, NodePool> wanted = wanted(spec);
         SimElasticsearch es = world.elasticsearch();
         Set<String> members = es.members().stream().map(EsNode::name).collect(Collectors.toCollection(TreeSet::new));
         addIf(!members.equals(wanted.keySet()), "members are " + members + ", wanted " + wanted.keySet());

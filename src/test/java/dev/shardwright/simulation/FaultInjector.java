@@ -1,5 +1,6 @@
 package dev.shardwright.simulation;
 
+import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.kubernetes.Evictions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -41,6 +42,17 @@ final class FaultInjector {
     void crash(Pod pod) {
         world.disturb(HOST_UNKNOWN);
         world.kubelets().crash(pod);
+    }
+
+    /** The master may pause too, and then a second series of checks begins after the election. */
+    void pause(EsNode node) {
+        world.disturb(2 * HOST_UNKNOWN);
+        world.elasticsearch().pause(node);
+    }
+
+    void wake(EsNode node) {
+        world.disturb(POD_UNKNOWN);
+        world.elasticsearch().wake(node);
     }
 
     void deletePod(Pod pod) {

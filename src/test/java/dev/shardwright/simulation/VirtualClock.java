@@ -16,13 +16,14 @@ public final class VirtualClock implements InstantSource {
     /** The time after a skip in which the polls catch up, and the longest pause between them. */
     private static final long CATCH_UP = 2_500;
 
-    private static final long QUICKLY = 300;
+    private static final long QUICKLY = 200;
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private long now;
     private long order;
     private long skippedUntil;
+    private Runnable check = () -> {};
 
     private record Event(long at, long order, Runnable what) {}
 
@@ -81,6 +82,28 @@ public final class VirtualClock implements InstantSource {
             }
         }));
         return () -> current.get().cancel();
+    }
+
+    /** Sets what runs after each event within {@link #block}. */
+    public void checkWhileBlocked(Runnable afterEachEvent) {
+        check = afterEachEvent;
+    }
+
+    /**
+     * The calling event waits for this number of milliseconds, while the others go on. A poll catches each exception, so that
+     * of another event is thrown again after the caller.
+     */
+    public void block(long time) {
+        long until = now + time;
+        try {
+            while (next(until)) {
+                check.run();
+            }
+        } catch (RuntimeException e) {
+            after(0, () -> {
+                throw e;
+            });
+        }
     }
 
     /** Adds an event that can be cancelled. */

@@ -78,6 +78,7 @@ public final class World {
         kubelets = new Kubelets(clock, random.split(), trace, store, hosts, volumes, storage, events, elasticsearch);
         writer = new Writer(clock, elasticsearch, volumes);
         guarantees = new Guarantees(this);
+        clock.checkWhileBlocked(guarantees::check);
         kubernetes = new SimKubernetes(store, storage, deletions, interruptions, guarantees, trace);
         operator = new SimOperator(
                 clock,
@@ -210,6 +211,11 @@ public final class World {
         editedAt = clock.now();
         resource.edit(spec);
         operator.specChanged();
+    }
+
+    /** When the user last applied a spec. */
+    public long editedAt() {
+        return editedAt;
     }
 
     /** Whether a running operator has seen the current spec. */

@@ -66,6 +66,16 @@ public final class Shard {
                 .isPresent();
     }
 
+    /** Whether the volume of a node has such a copy. */
+    public boolean isInSyncOn(EsNode node) {
+        return isInSyncOn(Optional.of(node.volume()));
+    }
+
+    /** Whether one of its copies is in a long recovery or relocation. */
+    public boolean recoversForLong() {
+        return copies.stream().anyMatch(c -> c.transfer().isPresent());
+    }
+
     @Override
     public String toString() {
         return index.name() + "/" + number;

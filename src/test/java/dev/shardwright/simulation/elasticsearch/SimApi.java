@@ -9,6 +9,7 @@ import dev.shardwright.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
+import dev.shardwright.elasticsearch.cluster.CopyCounters;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
@@ -41,6 +42,9 @@ public final class SimApi implements ElasticsearchApi, SimState {
     private static final List<FailureKind> PROBLEMS = List.of(FailureKind.values());
 
     private static final int TIME_OUT = 5_000;
+
+    /** After a time-out, the client asks the node whether it is only busy, and then waits this long in all. */
+    private static final int PATIENCE = 60_000;
 
     private final VirtualClock clock;
     private final SeededRandom random;
@@ -172,12 +176,20 @@ public final class SimApi implements ElasticsearchApi, SimState {
         if (lagging > 0 && random.between(1, 1_000) <= lagging) {
             lag(random.between(5_000, EarlierState.LONGEST));
         }
-        Reply<ClusterHealth> reply = ask(() -> health.get(answers::health));
-        if (reply instanceof Reply.Failure) {
-            return reply;
+        if (healthTakes > 0 && cluster.master().isPresent()) {
+            clock.block(healthTakes);
         }
-        waited += Math.min(healthTakes, TIME_OUT);
-        return healthTakes > TIME_OUT ? Reply.failure(FailureKind.TIMED_OUT, "simulated") : reply;
+        for (int time = 0; time < PATIENCE && waitsForPausedMaster(); time += 1_000) {
+            clock.block(1_000);
+        }
+        return ask(() -> health.get(answers::health));
+    }
+
+    /** The node that passes the request on answers itself, so the client waits. */
+    private boolean waitsForPausedMaster() {
+        return cluster.isMasterPaused()
+                && reached(endpoints).isPresent()
+                && nextPausedNode(endpoints).isEmpty();
     }
 
     /** The node that gets the requests applies no cluster state for this number of milliseconds. A master never lags. */
@@ -275,6 +287,23 @@ public final class SimApi implements ElasticsearchApi, SimState {
         return ask(() -> withGaps(shards.get(answers::shards).stream()
                 .filter(copy -> !withoutSize.contains(copy.index()))
                 .toList()));
+    }
+
+    /** Only long recoveries are counted. Without the others, the operator cannot find that all stand still. */
+    @Override
+    public Reply<Map<String, Long>> recoveredAmounts() {
+        return Reply.answer(cluster.routing()
+                .longRecovery()
+                .map(recovery -> Map.of("long", recovery.copiedBytes()))
+                .orElse(Map.of()));
+    }
+
+    @Override
+    public Reply<CopyCounters> copied(List<CopyCounters.Task> running) {
+        return Reply.answer(cluster.longSnapshot()
+                .map(snapshot -> new CopyCounters(
+                        Map.of(running.getFirst(), new CopyCounters.Copied(snapshot.copiedBytes(), 0))))
+                .orElse(CopyCounters.NONE));
     }
 
     @Override
@@ -418,7 +447,7 @@ public final class SimApi implements ElasticsearchApi, SimState {
             return Optional.of(random.pick(PROBLEMS));
         }
         if (meetsPausedNode(nodes)) {
-            waited += TIME_OUT;
+            waited += 2 * TIME_OUT;
             return Optional.of(FailureKind.TIMED_OUT);
         }
         return reached(nodes)
@@ -435,14 +464,20 @@ public final class SimApi implements ElasticsearchApi, SimState {
         if (pauses.nodes().isEmpty()) {
             return false;
         }
-        List<EsNode> before = nodes.stream()
-                .takeWhile(name -> cluster.process(name).isEmpty())
-                .flatMap(name -> pauses.of(name).stream())
-                .toList();
-        Optional<EsNode> next =
-                before.stream().filter(node -> !passedOver.contains(node)).findFirst();
+        Optional<EsNode> next = nextPausedNode(nodes);
         next.ifPresent(passedOver::add);
-        return next.isPresent() || (reached(nodes).isEmpty() ? !before.isEmpty() : cluster.isMasterPaused());
+        return next.isPresent()
+                || (reached(nodes).isEmpty()
+                        ? nodes.stream().anyMatch(name -> pauses.of(name).isPresent())
+                        : cluster.isMasterPaused());
+    }
+
+    private Optional<EsNode> nextPausedNode(List<String> nodes) {
+        return nodes.stream()
+                .takeWhile(name -> cluster.process(name).isEmpty())
+                .flatMap(name -> cluster.pauses().of(name).stream())
+                .filter(node -> !passedOver.contains(node))
+                .findFirst();
     }
 
     private <T> List<T> withGaps(List<T> all) {

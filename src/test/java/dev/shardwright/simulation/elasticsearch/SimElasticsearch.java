@@ -39,6 +39,7 @@ public final class SimElasticsearch {
     private Optional<EsNode> master = Optional.empty();
     private boolean committed;
     private boolean coordinating;
+    private Optional<Transfer> longSnapshot = Optional.empty();
     private int processes;
     private long version;
 
@@ -357,6 +358,11 @@ public final class SimElasticsearch {
         return alive.contains(node);
     }
 
+    /** The processes that run or are paused. */
+    public Stream<EsNode> processes() {
+        return Stream.concat(alive.stream(), pauses.nodes().stream());
+    }
+
     /** The process of a node, if it runs. */
     public Optional<EsNode> process(String name) {
         return alive.stream().filter(n -> n.name().equals(name)).findFirst();
@@ -378,11 +384,26 @@ public final class SimElasticsearch {
         return snapshots;
     }
 
+    /** The snapshot that runs, if it is a long one. */
+    public Optional<Transfer> longSnapshot() {
+        return longSnapshot;
+    }
+
+    /** Starts a long snapshot. */
+    public void runSnapshot(String name, Transfer transfer) {
+        snapshots = running(name);
+        longSnapshot = Optional.of(transfer);
+        changed();
+    }
+
     /** Starts or ends the snapshot of another client, which needs all nodes with shards. */
     public void runSnapshot(boolean runs) {
-        snapshots = runs
-                ? List.of(new SnapshotActivity(false, "nightly", Optional.empty(), 1, 0, Optional.empty()))
-                : List.of();
+        longSnapshot = Optional.empty();
+        snapshots = runs ? running("nightly") : List.of();
         changed();
+    }
+
+    private static List<SnapshotActivity> running(String name) {
+        return List.of(new SnapshotActivity(false, name, Optional.empty(), 1, 0, Optional.empty()));
     }
 }

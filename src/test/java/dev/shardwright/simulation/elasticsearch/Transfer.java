@@ -32,6 +32,10 @@ public final class Transfer {
         return copiedBytes() == bytes();
     }
 
+    public boolean standsStill() {
+        return standsStillFrom != Long.MAX_VALUE;
+    }
+
     /** From now on, no byte is copied. */
     public void standStill() {
         standsStillFrom = clock.now();

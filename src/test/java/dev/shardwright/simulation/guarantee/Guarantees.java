@@ -57,6 +57,9 @@ public final class Guarantees implements OperatorWrites {
                 new NothingRepeated(),
                 new NoSilentWait(),
                 new NoFalseAlarm(),
+                new SilentNodesKept(downtime),
+                new SilenceIsNamed(),
+                new HealthyMeansQuiet(),
                 new DoneMeansGrown());
     }
 
@@ -131,7 +134,9 @@ public final class Guarantees implements OperatorWrites {
         TakeDown takeDown = new TakeDown(nodes, kind);
         all.forEach(g -> g.before(world, takeDown));
         if (kind == TakeDown.Kind.RESTART) {
-            nodes.forEach(n -> world.member(n).ifPresent(downtime::begins));
+            nodes.forEach(n -> world.member(n)
+                    .or(() -> world.elasticsearch().pauses().of(n))
+                    .ifPresent(downtime::begins));
         }
     }
 

@@ -55,7 +55,7 @@ final class MastersLast implements Guarantee {
         }
     }
 
-    private static Optional<String> outdated(World world) {
+    static Optional<String> outdated(World world) {
         ElasticClusterSpec spec = world.resource().live().getSpec();
         return spec.nodePools().stream()
                 .filter(p -> !p.isMasterEligible())

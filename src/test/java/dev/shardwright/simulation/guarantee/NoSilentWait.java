@@ -37,8 +37,11 @@ final class NoSilentWait implements Guarantee {
         }
         due = now + INTERVAL;
         List<Object> current = state(world);
-        // A snapshot ends by itself, so the wait for it needs no person.
-        if (!current.equals(state) || !world.elasticsearch().snapshots().isEmpty()) {
+        // These end by themselves. A story in which one stands still has its own limit.
+        boolean works = !world.elasticsearch().snapshots().isEmpty()
+                || world.elasticsearch().routing().longRecovery().isPresent()
+                || !world.kubelets().starting().isEmpty();
+        if (!current.equals(state) || works) {
             state = current;
             since = now;
         }

@@ -111,7 +111,7 @@ final class SimMonitor implements ElasticsearchSteps, PollScheduler {
         if (hangs) {
             trace.count(Fault.HANGING);
         }
-        int latency = random.percent(3) ? random.between(500, 3_000) : random.between(2, 60);
+        int latency = clock.skipped() == 0 && random.percent(3) ? random.between(500, 3_000) : random.between(2, 60);
         long waited = api.takeWaitingTime();
         clock.after(hangs ? TIME_OUT : latency + waited, () -> operator.alive(this, () -> then.accept(result)));
     }

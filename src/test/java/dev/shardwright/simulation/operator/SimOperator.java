@@ -244,6 +244,13 @@ public final class SimOperator {
         return process.map(l -> clock.now() - l.started).orElse(0L);
     }
 
+    /** The metric shardwright_cluster_progressing. */
+    public boolean isProgressing() {
+        return process.filter(
+                        l -> l.state.progress().isProgressing(resource.live(), l.monitor.facts(), clock.instant()))
+                .isPresent();
+    }
+
     /** The number of reconciles so far. */
     public int reconciles() {
         return reconciles;

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +67,19 @@ public final class SimResource {
                 .flatMap(s -> s.conditions().stream())
                 .filter(c -> c.getType().equals(type) && c.getStatus().equals(status))
                 .findFirst();
+    }
+
+    /** Whether a finding names this node. */
+    public boolean names(String node) {
+        return says(Pattern.quote(node) + "\\b");
+    }
+
+    /** Whether a finding has a match of this regular expression. */
+    public boolean says(String expression) {
+        Pattern pattern = Pattern.compile(expression);
+        return live.getStatus().findings().stream()
+                .anyMatch(finding -> pattern.matcher(finding.subject() + " " + finding.message())
+                        .find());
     }
 
     void report(ElasticClusterStatus status) {

@@ -6,16 +6,18 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.api.Placement;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.Storage;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.Update;
 import dev.shardwright.api.UpdateBuilder;
 import dev.shardwright.simulation.SeededRandom;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Random specs of small clusters with different topologies. */
+/** Random specs of clusters with different topologies. */
 public final class Specs {
     private static final List<String> VERSIONS = List.of("7.17.29", "8.19.10", "8.19.21");
     private static final List<NodeRole> MASTER = List.of(NodeRole.MASTER);
@@ -56,9 +58,51 @@ public final class Specs {
                 .build();
     }
 
+    /** A copy whose data is in the backups of this repository. */
+    public static ElasticClusterSpec withBackupsIn(String repository, ElasticClusterSpec spec) {
+        return ElasticClusterSpecBuilder.builder(spec)
+                .restoreFrom(Serialization.unmarshal("repositoryRef: {name: " + repository + "}", RestoreFrom.class))
+                .build();
+    }
+
     public static ElasticClusterSpec withMoreHeap(ElasticClusterSpec spec) {
         return spec.withPools(
                 pool -> NodePoolBuilder.builder(pool).heap("1100Mi").build());
+    }
+
+    /** Six to eight nodes. A majority of the masters and a replica of each shard stay while any one of them is down. */
+    public static ElasticClusterSpec redundant(SeededRandom random) {
+        return withSurge(
+                random.percent(50)
+                        ? List.of(pool("main", 3, BOTH), pool("data", 2, DATA), pool("more", 1, DATA))
+                        : List.of(
+                                pool("master", 3, MASTER),
+                                pool("data", random.between(2, 3), DATA),
+                                pool("more", 2, DATA)),
+                2,
+                random);
+    }
+
+    /** Fifty nodes. */
+    public static ElasticClusterSpec large(SeededRandom random) {
+        return withSurge(
+                List.of(
+                        pool("master", 3, MASTER),
+                        pool("a", 12, DATA),
+                        pool("b", 12, DATA),
+                        pool("c", 12, DATA),
+                        pool("d", 11, DATA)),
+                5,
+                random);
+    }
+
+    /** The version can be upgraded, and each change ends without a further edit. */
+    private static ElasticClusterSpec withSurge(List<NodePool> pools, int mostUnavailable, SeededRandom random) {
+        return ElasticClusterSpecBuilder.builder()
+                .version(random.pick(VERSIONS.subList(0, 2)))
+                .nodePools(pools)
+                .update(new Update(random.between(1, mostUnavailable), random.between(1, 2), null, null, null))
+                .build();
     }
 
     /** One to three nodes. */
