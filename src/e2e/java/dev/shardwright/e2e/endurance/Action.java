@@ -39,7 +39,11 @@ enum Action {
     HANG_NODE(Kind.SICKNESS),
     MAKE_VOLUME_READ_ONLY(Kind.SICKNESS),
     CORRUPT_SEGMENT(Kind.SICKNESS),
-    CORRUPT_TRANSLOG(Kind.SICKNESS);
+    CORRUPT_TRANSLOG(Kind.SICKNESS),
+
+    PAUSE_ONE_NODE(Kind.PAUSE),
+    PAUSE_TWO_NODES(Kind.PAUSE),
+    PAUSE_ALL_NODES(Kind.PAUSE);
 
     enum Kind {
         USER,
@@ -47,7 +51,9 @@ enum Action {
         /** A round has only one: two can destroy all copies of a document, whatever the operator does. */
         LOSS,
         /** Does not end by itself. It follows the other actions, which could end it or destroy the last good copy. */
-        SICKNESS
+        SICKNESS,
+        /** Ends by itself. It follows the actions that overlap, so that the operator has no other reason to stop a node. */
+        PAUSE
     }
 
     private final Kind kind;

@@ -126,6 +126,7 @@ class Endurance {
                             mistakes,
                             new Faults(shop, local, cleanup),
                             new Losses(shop, local, cleanup, backups),
+                            new PausesInChange(shop, cleanup, audit, round),
                             new NodeSicknesses(shop, cleanup),
                             new CorruptFiles(shop, backups, "archive-" + round))
                     .play(script.nextRound(), checks);

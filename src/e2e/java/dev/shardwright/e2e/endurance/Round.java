@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Runs the steps of one round, each in its own thread, and then its sickness. */
+/** Runs the steps of one round, each in its own thread, and then its pause and its sickness. */
 record Round(
         Installation shop,
         Edits edits,
         Mistakes mistakes,
         Faults faults,
         Losses losses,
+        PausesInChange pauses,
         NodeSicknesses sicknesses,
         CorruptFiles files) {
 
@@ -22,18 +23,22 @@ record Round(
 
     void play(List<Step> steps, RoundChecks checks) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            steps.subList(0, steps.size() - 1).forEach(step -> threads.execute(() -> play(step)));
+            steps.subList(0, steps.size() - 2).forEach(step -> threads.execute(() -> play(step)));
         }
-        Step sickness = steps.getLast();
-        if (checks.settleUntil(() -> canBegin(sickness.action()))) {
-            play(sickness);
+        for (Step step : steps.subList(steps.size() - 2, steps.size())) {
+            if (!checks.settleUntil(() -> canBegin(step.action()))) {
+                return;
+            }
+            play(step);
         }
     }
 
-    /** A node can become sick during a change. A damaged file waits for its end, because snapshots do. */
-    private boolean canBegin(Action sickness) {
+    /** A node can become sick during a change. A damaged file waits for its end, because snapshots do. A pause begins its own. */
+    private boolean canBegin(Action action) {
         Observer observer = shop.observer();
-        boolean needsSpec = sickness == Action.CORRUPT_SEGMENT || sickness == Action.CORRUPT_TRANSLOG;
+        boolean needsSpec = action == Action.CORRUPT_SEGMENT
+                || action == Action.CORRUPT_TRANSLOG
+                || action.kind() == Action.Kind.PAUSE;
         return Api.is(observer.cluster(), "Ready")
                 && observer.view().filter(view -> view.health().equals("green")).isPresent()
                 && observer.hasAllNodes()
@@ -97,6 +102,9 @@ record Round(
             case MAKE_VOLUME_READ_ONLY -> sicknesses.makeVolumeReadOnly(faults.node(step));
             case CORRUPT_SEGMENT -> files.segment();
             case CORRUPT_TRANSLOG -> files.translog();
+            case PAUSE_ONE_NODE -> pauses.pause(1, step);
+            case PAUSE_TWO_NODES -> pauses.pause(2, step);
+            case PAUSE_ALL_NODES -> pauses.pause(Integer.MAX_VALUE, step);
         };
     }
 }
