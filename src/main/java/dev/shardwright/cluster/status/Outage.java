@@ -68,7 +68,7 @@ final class Outage {
         return report.unattendedSince().entrySet().stream()
                 .map(down -> report.wasFound(StatusCheck.UnexplainedOutage, down.getKey())
                         ? Finding.AT_ONCE
-                        : down.getValue().plus(limit))
+                        : down.getValue().plus(limit).plus(lateness(report)))
                 .min(Comparator.naturalOrder())
                 .map(deadline -> NoProgress.diagnosis(
                         report,
@@ -76,6 +76,14 @@ final class Outage {
                         deadline,
                         "nothing is under way that would end this"))
                 .stream();
+    }
+
+    /** A slow master reports late that a node or a shard is back, so the time since its last answer does not count. */
+    private static Duration lateness(ReconcileResult report) {
+        return report.facts()
+                .filter(known -> known.pace().extraAge().isPositive())
+                .map(known -> Duration.between(known.at(), report.now()))
+                .orElse(Duration.ZERO);
     }
 
     /** What clients notice now. A node that is about to return to a cluster that serves is left out. */
