@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.connection.TargetCluster;
 import dev.shardwright.connection.TargetClusters;
 import dev.shardwright.elasticsearch.cluster.ShardRecovery;
+import dev.shardwright.elasticsearch.data.DataApi;
 import dev.shardwright.snapshot.restore.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
@@ -72,8 +73,8 @@ final class EarlierRestore {
         Optional<WaitingException> recovery = Optional.empty();
         for (SnapshotLocation place : new RestorePrerequisites(restore, references).placesWithoutSnapshot()) {
             try {
-                Map<String, String> marks =
-                        new Marks(clusters.at(() -> references.cluster(restore, place), run::check)).all();
+                TargetCluster cluster = clusters.at(() -> references.cluster(restore, place), run::check);
+                Map<String, String> marks = new Marks(cluster).all();
                 Optional<RestoreMark> mark =
                         RestoreMark.of(restore, marks).content().known();
                 if (mark.isPresent()) {
@@ -84,7 +85,8 @@ final class EarlierRestore {
                                     marks,
                                     false,
                                     Optional.empty(),
-                                    MarkedChangesRule.withoutSnapshot(restore.getSpec()))
+                                    MarkedChangesRule.withoutSnapshot(
+                                            restore.getSpec(), cluster.ask(DataApi::dataStreams)))
                             .refusal()
                             .map(new RestoreReport(restore, marked, run.now())::notRepeated);
                 }

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.elasticsearch.selection.Expressions;
 import dev.shardwright.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -21,8 +23,10 @@ import java.util.stream.Collectors;
  *
  * @param planned the indices that the Restore would create or overwrite now
  * @param stored the indices in its snapshot; empty if that is not known
+ * @param streams the data streams of the cluster, whose members can have any name
  */
-record MarkedChangesRule(RestoreSpec spec, Set<String> planned, Optional<Set<String>> stored) {
+record MarkedChangesRule(
+        RestoreSpec spec, Set<String> planned, Optional<Set<String>> stored, List<DataStreamInfo> streams) {
     private static final Set<String> KEPT = Set.of(SideEffects.ROLLED_OVER, SideEffects.END_TIME);
 
     /**
@@ -33,24 +37,20 @@ record MarkedChangesRule(RestoreSpec spec, Set<String> planned, Optional<Set<Str
      */
     record Accepted(RestoreRecord record, List<String> refused) {}
 
-    static MarkedChangesRule withoutSnapshot(RestoreSpec spec) {
-        return new MarkedChangesRule(spec, Set.of(), Optional.empty());
+    static MarkedChangesRule withoutSnapshot(RestoreSpec spec, List<DataStreamInfo> streams) {
+        return new MarkedChangesRule(spec, Set.of(), Optional.empty(), streams);
     }
 
     /** @param now what the Restore would do now. With {@code _latest}, an earlier run can have had another snapshot */
     static MarkedChangesRule of(RestoreSpec spec, RestoreRecord now, RestoreFacts facts) {
-        Set<String> planned = new HashSet<>(now.targets().values());
-        Set<String> streams = now.streams().stream().map(renaming(spec)::of).collect(Collectors.toSet());
-        facts.streams().stream()
-                .filter(stream -> streams.contains(stream.name()))
-                .forEach(stream -> planned.addAll(stream.all()));
         return new MarkedChangesRule(
                 spec,
-                planned,
+                Set.copyOf(now.targets().values()),
                 facts.snapshot()
                         .filter(any -> !LatestSnapshot.WANTED.equals(spec.snapshot()))
                         .map(SnapshotInfo::indices)
-                        .map(Set::copyOf));
+                        .map(Set::copyOf),
+                facts.streams());
     }
 
     /** @param place replaces that of the mark, whose writer must not choose an address, or the Secret that is sent there */
@@ -100,13 +100,18 @@ record MarkedChangesRule(RestoreSpec spec, Set<String> planned, Optional<Set<Str
     private Map<String, String> ownTargets(RestoreRecord marked) {
         IndexRenaming renamed = renaming(spec);
         Expressions wanted = new Expressions(spec.indices().isEmpty() ? RestoreSpec.EVERYTHING : spec.indices());
-        List<String> streams = marked.streams().stream()
-                .filter(stream -> wanted.selects(stream, stream.startsWith(".")))
-                .toList();
+        Predicate<String> isWanted = name -> wanted.selects(name, name.startsWith("."));
+        Set<String> ownStreams =
+                marked.streams().stream().filter(isWanted).map(renamed::of).collect(Collectors.toSet());
+        Set<String> members = streams.stream()
+                .filter(stream -> ownStreams.contains(stream.name()))
+                .flatMap(stream -> stream.all().stream())
+                .collect(Collectors.toSet());
         Map<String, String> own = new TreeMap<>();
         marked.targets().forEach((source, target) -> {
-            boolean isSelected = wanted.selects(source, source.startsWith("."))
-                    || MemberNames.stream(source, streams).isPresent()
+            boolean isSelected = isWanted.test(source)
+                    || members.contains(target)
+                    || MemberNames.stream(source).filter(isWanted).isPresent()
                     || Features.association(source, Features.of(spec)).isPresent();
             boolean isStored = stored.map(indices -> indices.contains(source)).orElse(true);
             if (planned.contains(target)

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.restore.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.RestoreRecord.RestoredIndex;
@@ -143,10 +144,36 @@ class ForgedMarkTest {
         world.cluster.add(new FakeIndex(target, "new", 1, Map.of()));
         RestoreRecord record = record(source, target, Map.of(REFRESH, "5s"))
                 .withIndices(List.of("logs"), Map.of(source, target), null);
-        MarkedChangesRule.Accepted accepted =
-                MarkedChangesRule.withoutSnapshot(world.resource.getSpec()).accept(record, RestoreFixtures.PLACE);
+        MarkedChangesRule.Accepted accepted = MarkedChangesRule.withoutSnapshot(world.resource.getSpec(), List.of())
+                .accept(record, RestoreFixtures.PLACE);
         assertThat(accepted.refused()).isEmpty();
         assertThat(accepted.record().undo()).isEqualTo(record.undo());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # The name of a member does not show its data stream.
+            logs | legacy                    | logs  | true
+            logs | .ds-old-2026.05.01-000001 | logs  | true
+            # The members of a data stream with a mounted index are restored without it.
+                 | .ds-logs-2026.05.01-000001 |      | true
+            logs | legacy                    | other | false
+            other | legacy                   | other | false
+            """)
+    void memberOfASelectedStreamIsOwnAlsoWithoutTheSnapshot(String marked, String index, String stream, boolean isOwn) {
+        for (boolean hasResource : List.of(true, false)) {
+            begin("indices: [logs]");
+            world.cluster.snapshots.clear();
+            world.snapshot = world.snapshot.filter(any -> hasResource);
+            world.cluster.add(new FakeIndex(index, "new", 1, Map.of()));
+            if (stream != null) {
+                world.cluster.streams.add(new DataStreamInfo(stream, List.of(index)));
+            }
+            runWith(record(index, index, Map.of(REFRESH, "5s"))
+                    .withIndices(List.of(marked == null ? index : marked), Map.of(index, index), null));
+            assertThat(index(index).settings.containsKey(REFRESH)).isEqualTo(isOwn);
+            assertThat(world.succeeded().getMessage().contains("not set back")).isEqualTo(!isOwn);
+        }
     }
 
     @Test
