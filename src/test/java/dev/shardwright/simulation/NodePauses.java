@@ -125,10 +125,9 @@ final class NodePauses {
         held.forEach(node -> world.store().get(Pod.class, node.name()).ifPresent(story.injector::deletePod));
     }
 
-    /** No node gets another version without a master, and no master node before the others. */
+    /** No node gets another version without a master. */
     private static boolean waitsForUpgrade(SlowStory story, EsNode node) {
         return !node.version().toString().equals(story.spec().version())
-                && (node.isMasterEligible()
-                        || story.world.elasticsearch().master().isEmpty());
+                && story.world.elasticsearch().master().isEmpty();
     }
 }

@@ -56,7 +56,8 @@ public final class EvictionRule {
                 status == ClusterHealth.Status.GREEN || (status == ClusterHealth.Status.YELLOW && expected == 1);
         return Optional.of(isHealthy
                 && health.get().numberOfNodes() >= expected
-                && s.nodes().stream().noneMatch(EvictionRule::losesItsPod)
+                && s.nodes().stream()
+                        .noneMatch(node -> losesItsPod(node) || node.silence().isPresent())
                 && DeletedVolumes.inUse(s.seen()).isEmpty()
                 && !SnapshotRules.holdsEvictions(s)
                 && plans.stream().noneMatch(EvictionRule::isAboutToStop));

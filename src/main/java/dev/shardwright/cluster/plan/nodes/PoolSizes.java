@@ -1,9 +1,5 @@
 package dev.shardwright.cluster.plan.nodes;
 
-import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
-import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
-
-import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
@@ -12,12 +8,10 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.PlanContext;
-import dev.shardwright.cluster.plan.problems.StuckPods;
-import dev.shardwright.cluster.plan.rules.RestartRules;
+import dev.shardwright.cluster.plan.rules.MasterTemplateHold;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TakeoverRules;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
-import dev.shardwright.elasticsearch.ElasticVersion;
 import dev.shardwright.kubernetes.Labels;
 import dev.shardwright.kubernetes.Names;
 import dev.shardwright.kubernetes.Ordinals;
@@ -58,7 +52,7 @@ public final class PoolSizes {
             if (waits) {
                 allowed = 0;
             }
-            boolean held = waits || isHeld(pool, s);
+            boolean held = waits || MasterTemplateHold.applies(pool, s);
             if (held && s.seen().statefulSet(pool.name()).isEmpty()) {
                 continue;
             }
@@ -167,42 +161,5 @@ public final class PoolSizes {
         return replicas > 0
                 ? Optional.of(replicas)
                 : PoolStatefulSet.hibernatedReplicas(set).or(() -> Optional.of(0));
-    }
-
-    /**
-     * During a version upgrade, master nodes keep their pod template until all other nodes run the new version. A
-     * master node that fails in the meantime starts with the old version again.
-     */
-    private static boolean isHeld(NodePool pool, PlanContext s) {
-        if (!pool.isMasterEligible()
-                || s.bootstrap().state() != BootstrapStatus.State.Complete
-                || s.cluster().getSpec().hibernate()) {
-            return false;
-        }
-        Optional<ElasticVersion> wanted =
-                ElasticVersion.parse(s.cluster().getSpec().version());
-        boolean upgrades = s.seen().statefulSets().stream()
-                .flatMap(set -> version(set).stream())
-                .anyMatch(v -> wanted.filter(w -> v.compareTo(w) < 0).isPresent());
-        if (!upgrades) {
-            return false;
-        }
-        boolean alreadyNew =
-                s.seen().statefulSet(pool.name()).flatMap(PoolSizes::version).equals(wanted);
-        boolean broken = s.nodes().stream()
-                .filter(n -> n.pool().equals(pool.name()) && n.is(Restart) && n.idle())
-                .flatMap(n -> n.pod().stream())
-                .anyMatch(pod -> StuckPods.isStuck(pod, s.now()));
-        return !alreadyNew && !broken && othersToUpgrade(s);
-    }
-
-    private static boolean othersToUpgrade(PlanContext s) {
-        return RestartRules.olderOthers(s).findAny().isPresent()
-                || s.nodes().stream().anyMatch(n -> n.is(Restart) && !n.isMasterEligible() && !n.is(Remove));
-    }
-
-    private static Optional<ElasticVersion> version(StatefulSet set) {
-        return ElasticVersion.parse(
-                Observation.versionOf(set.getSpec().getTemplate().getMetadata()));
     }
 }

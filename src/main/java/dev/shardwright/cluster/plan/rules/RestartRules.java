@@ -29,6 +29,14 @@ public final class RestartRules {
     private RestartRules() {}
 
     static Optional<String> statefulSetOutdated(NodeView node, PlanContext s, PlannedChanges chosen) {
+        // The other nodes wait for a silent master node, and its template for them. So it comes back with the earlier
+        // one.
+        if (node.idle()
+                && node.silence().isPresent()
+                && MasterTemplateHold.applies(
+                        s.cluster().getSpec().pool(node.pool()).orElseThrow(), s)) {
+            return Optional.empty();
+        }
         String wanted = s.revisions().get(node.pool());
         boolean current = wanted != null
                 && s.seen()

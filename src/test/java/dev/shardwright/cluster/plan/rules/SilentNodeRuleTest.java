@@ -302,6 +302,26 @@ class SilentNodeRuleTest {
     }
 
     @Test
+    void memberThatIsAboutToLeaveDoesNotStandInForASilentNode() {
+        Scene scene = dropped().answers(a -> a.node("es-all-2", "8.19.21", List.of("data")));
+
+        assertThat(scene.plan().evictionsAllowed()).contains(false);
+    }
+
+    @Test
+    void silentMasterNodeComesBackWithItsEarlierTemplateWhileDataNodesAwaitTheUpgrade() {
+        Scene scene = Scene.running("all 3 master", "data 2 data")
+                .version("8.19.0", "8.19.21")
+                .behind("all")
+                .pod(NODE, SickScene::noLongerReady)
+                .answers(a -> a.without(NODE).master(SECOND));
+        answering(scene, State.SILENT, 60);
+
+        assertThat(scene.replaced()).isEmpty();
+        assertThat(thenChanged(scene).replaced()).containsExactly(NODE);
+    }
+
+    @Test
     void slowStartOpensNoDisruptionBudget() {
         Scene scene = dropped().pod(NODE, Pods::running);
 
