@@ -83,8 +83,11 @@ final class GeneralRules {
                         node.member().isEmpty() && !StuckPods.isLate(node.pod().orElseThrow(), s.now());
                     case Absent, Scheduling, Failing, Leaving -> false;
                 };
-        return isJoining
-                ? Optional.of("is starting: waits until it has joined the cluster, for at most two minutes")
-                : Optional.empty();
+        if (!isJoining) {
+            return Optional.empty();
+        }
+        return Optional.of(node.silence()
+                .map(SilentNodeRule::describe)
+                .orElse("is starting: waits until it has joined the cluster, for at most two minutes"));
     }
 }

@@ -28,7 +28,6 @@ final class SilentNodeRule {
         if (node.silence().isEmpty() || node.member().isPresent()) {
             return Optional.empty();
         }
-        Silence silence = node.silence().get();
         if (node.idle()) {
             return s.nodes().stream()
                     .filter(other -> !other.equals(node))
@@ -36,10 +35,7 @@ final class SilentNodeRule {
                     .findFirst()
                     .map(other -> "waits for " + other.name() + " to start: silent nodes are replaced one at a time");
         }
-        return Optional.of(
-                silence.isRequested()
-                        ? describe(silence) + ", and is replaced as requested if that lasts"
-                        : waitsForReturn(silence));
+        return node.silence().map(SilentNodeRule::describe);
     }
 
     /** Elasticsearch lists no shard on a node that has left, so it would pass for drained. */
@@ -50,17 +46,14 @@ final class SilentNodeRule {
         boolean isGivenUp = node.silence().get().isRequested()
                 || SickNodeRule.hasLostHostOrVolume(
                         node.pod().orElseThrow(), s.seen().elasticsearch(), s.now());
-        return isGivenUp
-                ? Optional.empty()
-                : Optional.of(waitsForReturn(node.silence().get()));
+        return isGivenUp ? Optional.empty() : node.silence().map(SilentNodeRule::describe);
     }
 
-    private static String waitsForReturn(Silence silence) {
-        return describe(silence) + ", and may only be slow: waits until it is back, or until you request a restart now";
-    }
-
-    private static String describe(Silence silence) {
-        return "has been silent since " + Timestamps.text(silence.since());
+    static String describe(Silence silence) {
+        return "has been silent since " + Timestamps.text(silence.since())
+                + (silence.isRequested()
+                        ? ", and is replaced as requested if that lasts"
+                        : ", and may only be slow: waits until it is back, or until you request a restart now");
     }
 
     /**

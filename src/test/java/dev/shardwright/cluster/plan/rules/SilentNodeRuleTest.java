@@ -46,6 +46,16 @@ class SilentNodeRuleTest {
     }
 
     @Test
+    void nodeThatPausesSoonAfterItsStartIsNotSaidToStart() {
+        Scene scene =
+                dropped().pod(NODE, pod -> pod.readySince(NOW.minusSeconds(90).toString()));
+
+        assertThat(scene.changed().node(NODE).message())
+                .contains("has been silent")
+                .doesNotContain("is starting");
+    }
+
+    @Test
     void pendingChangeWaitsAlthoughAnEarlierProbeKeepsThePodReady() {
         Scene scene = dropped().pod(NODE, pod -> pod.ready().probedByPort());
 
