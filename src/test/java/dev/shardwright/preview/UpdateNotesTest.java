@@ -1,5 +1,6 @@
 package dev.shardwright.preview;
 
+import static dev.shardwright.preview.PreviewFiles.check;
 import static dev.shardwright.preview.PreviewFiles.cluster;
 import static dev.shardwright.preview.PreviewFiles.compare;
 import static dev.shardwright.preview.PreviewFiles.resource;
@@ -58,6 +59,27 @@ class UpdateNotesTest {
                 + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
         assertThat(output(old, "9.5.3", "9.5.4"))
                 .contains("no Snapshot is taken first", "spec.restoreFrom: {repositoryRef: {name: r}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                      | indices: [catalog]        | true
+            ''                                      | 'indices: ["*", -logs-*]' | true
+            ''                                      | includeGlobalState: false | true
+            ''                                      | featureStates: [kibana]   | true
+            ''                                      | ''                        | false
+            restoreFrom: {repositoryRef: {name: r}} | indices: [catalog]        | false
+            update: {snapshotBeforeUpgrade: false}  | indices: [catalog]        | false
+            """)
+    void warnsBeforeAnyUpgradeIfNoRepositoryMayGetTheSnapshot(String field, String selection, boolean warns) {
+        String files = (field.isEmpty() ? cluster() : cluster(field))
+                + schedule(selection)
+                + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
+        String output = check(files).output().replaceAll("\\s+", " ");
+        assertThat(output).contains("[UpgradeWithoutSnapshot]");
+        assertThat(output.contains("spec.restoreFrom: {repositoryRef: {name: r}}"))
+                .as(output)
+                .isEqualTo(warns);
     }
 
     @Test

@@ -12,11 +12,13 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.resources.Heap;
 import dev.shardwright.kubernetes.Quantities;
 import dev.shardwright.kubernetes.pods.YmlSettings;
 import dev.shardwright.preview.PreviewFinding;
 import dev.shardwright.preview.Resources;
+import dev.shardwright.trust.UpgradeSnapshotRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -64,10 +66,7 @@ public enum Checklist {
             (cluster, all) -> cluster.getSpec().restoreFrom() == null
                     && !schedules(cluster, all).isEmpty(),
             "spec.restoreFrom: after the loss of its volumes, the cluster would come back empty. Name its repository")),
-    UpgradeWithoutSnapshot(spec(
-            spec -> !Boolean.TRUE.equals(spec.update().snapshotBeforeUpgrade()),
-            "spec.update.snapshotBeforeUpgrade: an upgrade can begin without a snapshot, and cannot be undone. Set it to"
-                    + " true")),
+    UpgradeWithoutSnapshot(Checklist::upgradeWithoutSnapshot),
     SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
@@ -224,6 +223,24 @@ public enum Checklist {
                         .map(ClusterContent::getSpec)
                         .noneMatch(content ->
                                 name.equals(content.clusterRef()) && decides.test(content.clusterSettings()));
+    }
+
+    /** While no repository may get the snapshot, the value true alone would only block the upgrade. */
+    private static List<String> upgradeWithoutSnapshot(HasMetadata resource, Resources all) {
+        if (!(resource instanceof ElasticCluster cluster)
+                || Boolean.TRUE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())) {
+            return List.of();
+        }
+        UpgradeSnapshots snapshots =
+                new UpgradeSnapshots(all.repositories(cluster), List.of(), all.beside(SnapshotSchedule.class, cluster));
+        if (cluster.getSpec().update().snapshotBeforeUpgrade() == null
+                && snapshots.choice(cluster) instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
+            return List.of("the next upgrade begins without a snapshot, and cannot be undone: "
+                    + UpgradeSnapshots.whyNotAllowed(writable));
+        }
+        return List.of(
+                "spec.update.snapshotBeforeUpgrade: an upgrade can begin without a snapshot, and cannot be undone."
+                        + " Set it to true");
     }
 
     private static boolean lacksDrill(ElasticCluster cluster, Resources all) {
