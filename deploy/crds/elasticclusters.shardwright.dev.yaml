@@ -1754,9 +1754,9 @@ spec:
                   items:
                     properties:
                       advancedAt:
-                        description: "When these numbers were last seen to change\
-                          \ (RFC 3339). It is updated at most every 15 minutes. 12\
-                          \ hours after this time, it no longer holds restarts, evictions\
+                        description: "When these numbers were last seen to rise (RFC\
+                          \ 3339). It is updated at most every 15 minutes. 12 hours\
+                          \ after this time, it no longer holds restarts, evictions\
                           \ or an upgrade."
                         type: string
                       bytes:

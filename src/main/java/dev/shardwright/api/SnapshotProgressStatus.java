@@ -26,7 +26,6 @@ public record SnapshotProgressStatus(
         @JsonPropertyDescription("How long writes to the repository have waited for its rate limit.")
         Long throttledMillis,
 
-        @JsonPropertyDescription(
-                "When these numbers were last seen to change (RFC 3339). It is updated at most every 15"
-                        + " minutes. 12 hours after this time, it no longer holds restarts, evictions or an upgrade.")
+        @JsonPropertyDescription("When these numbers were last seen to rise (RFC 3339). It is updated at most every 15"
+                + " minutes. 12 hours after this time, it no longer holds restarts, evictions or an upgrade.")
         String advancedAt) {}

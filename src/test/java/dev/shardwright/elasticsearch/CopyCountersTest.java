@@ -46,6 +46,18 @@ class CopyCountersTest extends OneServerTest {
     }
 
     @Test
+    void indexThatBlocksItsMetadataDoesNotHideTheCountersOfSnapshots() {
+        server.answers(exchange -> {
+            boolean isRecovery = exchange.getRequestURI().getPath().endsWith("/_recovery");
+            TestServer.send(exchange, isRecovery ? 403 : 200, isRecovery ? """
+                    {"error": {"type": "cluster_block_exception", "reason": "index [a] blocked"}, "status": 403}
+                    """ : STATUS);
+        });
+        assertThat(read(COPYING, new Task(true, "backups", "a")).asOptional().flatMap(all -> all.of(COPYING)))
+                .contains(new Copied(40, 0));
+    }
+
+    @Test
     void restoreHasTheBytesOfItsOwnShards() {
         String restored = """
                 {"source": {"repository": "backups", "snapshot": "a"}, "index": {"size": {"recovered_in_bytes": 7}}}""";

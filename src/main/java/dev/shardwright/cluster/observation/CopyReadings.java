@@ -3,7 +3,6 @@ package dev.shardwright.cluster.observation;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.CopyCounters;
 import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,20 +10,17 @@ import java.util.function.Function;
 
 /** The last reading of how much the running snapshots and restores have copied. Not thread-safe. */
 final class CopyReadings {
-    /** A reading asks each data node about all its shards. Most snapshots end before the first one. */
-    private static final Duration INTERVAL = Duration.ofMinutes(5);
-
     private Optional<Instant> due = Optional.empty();
     private CopyCounters last = CopyCounters.NONE;
 
     /** A failure is not one of the poll: without counters, only finished shards show progress. */
     void update(List<Task> running, Function<List<Task>, Reply<CopyCounters>> read, Instant now) {
         if (running.isEmpty()) {
-            due = Optional.of(now.plus(INTERVAL));
+            due = Optional.of(now.plus(CopyCounters.INTERVAL));
             last = CopyCounters.NONE;
         } else if (due.filter(now::isBefore).isEmpty()) {
             // A new operator reads at once, because the progress in the status can be old.
-            due = Optional.of(now.plus(INTERVAL));
+            due = Optional.of(now.plus(CopyCounters.INTERVAL));
             last = read.apply(running).asOptional().orElse(last);
         }
     }

@@ -7,6 +7,7 @@ import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Requests;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.function.Function;
 /** The numbers that change while the running snapshots and restores copy data. */
 public record CopyCounters(Map<Task, Copied> byTask) {
     public static final CopyCounters NONE = new CopyCounters(Map.of());
+
+    /** The time between two readings. Each asks all data nodes about their shards. */
+    public static final Duration INTERVAL = Duration.ofMinutes(5);
 
     /** With a name, it would read a file for each shard if the snapshot has just ended. */
     private static final String SNAPSHOTS = "/_snapshot/_status?master_timeout=20s&filter_path=snapshots.repository,"
@@ -54,7 +58,7 @@ public record CopyCounters(Map<Task, Copied> byTask) {
                         all);
             }
             if (running.stream().anyMatch(Task::isRestore)) {
-                addRestores(requests.answer(cluster.apply(get(RESTORES))), all);
+                addRestores(requests.answer(cluster.apply(restores())), all);
             }
             return new CopyCounters(Map.copyOf(all));
         });
@@ -68,6 +72,14 @@ public record CopyCounters(Map<Task, Copied> byTask) {
     private static Request<JsonNode> throttles() {
         return get(THROTTLES)
                 .accepting(error -> error.is(400, "illegal_argument_exception")
+                        ? Optional.of(MissingNode.getInstance())
+                        : Optional.empty());
+    }
+
+    /** One index with index.blocks.metadata refuses the whole request. */
+    private static Request<JsonNode> restores() {
+        return get(RESTORES)
+                .accepting(error -> error.is(403, "cluster_block_exception")
                         ? Optional.of(MissingNode.getInstance())
                         : Optional.empty());
     }

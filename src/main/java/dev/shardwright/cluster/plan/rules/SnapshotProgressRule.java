@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.elasticsearch.cluster.CopyCounters;
 import dev.shardwright.elasticsearch.cluster.CopyCounters.Copied;
 import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
 import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
@@ -86,32 +87,62 @@ public final class SnapshotProgressRule {
     }
 
     private SnapshotProgressStatus entry(SnapshotActivity activity) {
-        Task task = activity.task();
-        Optional<SnapshotProgressStatus> before =
-                stored.stream().filter(entry -> isOf(task, entry)).findFirst();
-        Optional<Instant> at = before.flatMap(entry -> Timestamps.parse(entry.advancedAt()));
-        if (at.isPresent()
-                && (s.now().isBefore(at.get().plus(BETWEEN_WRITES)) || !hasAdvanced(activity, before.orElseThrow()))) {
-            return before.orElseThrow();
-        }
-        return new SnapshotProgressStatus(
-                task.repository(),
-                task.snapshot(),
-                task.isRestore() ? Boolean.TRUE : null,
-                activity.done(),
-                activity.copied().map(Copied::bytes).orElse(null),
-                activity.copied().map(Copied::throttledMillis).orElse(null),
-                Timestamps.text(s.now()));
+        return stored.stream()
+                .filter(entry -> isOf(activity.task(), entry))
+                .findFirst()
+                .flatMap(before -> Timestamps.parse(before.advancedAt()).map(at -> next(activity, before, at)))
+                .orElseGet(() -> status(activity, activity.copied(), s.now()));
     }
 
-    /** The rate limit is that of the repository, so later snapshots could hide that the first one stands still. */
-    private boolean hasAdvanced(SnapshotActivity activity, SnapshotProgressStatus before) {
-        boolean isAlone = queue(activity).size() == 1;
-        return !Objects.equals(before.shards(), activity.done())
-                || activity.copied()
-                        .filter(now -> !Objects.equals(before.bytes(), now.bytes())
-                                || (isAlone && !Objects.equals(before.throttledMillis(), now.throttledMillis())))
-                        .isPresent();
+    /** Counters fall while a node does not answer, so only a rise above their highest value is progress. */
+    private SnapshotProgressStatus next(SnapshotActivity activity, SnapshotProgressStatus before, Instant at) {
+        if (s.now().isBefore(at.plus(BETWEEN_WRITES))) {
+            return before;
+        }
+        if (!Objects.equals(before.shards(), activity.done())) {
+            // The count begins anew, because the bytes of a restore leave out its finished shards.
+            return status(activity, Optional.empty(), s.now());
+        }
+        if (activity.copied().isEmpty()) {
+            return before;
+        }
+        if (before.bytes() == null || before.throttledMillis() == null) {
+            return status(activity, activity.copied(), s.now());
+        }
+        Copied now = activity.copied().orElseThrow();
+        // The rate limit is that of the repository, so later snapshots could hide that the first one stands still.
+        boolean rises = now.bytes() > before.bytes()
+                || (queue(activity).size() == 1 && now.throttledMillis() > before.throttledMillis());
+        if (rises) {
+            Copied highest = new Copied(
+                    Math.max(before.bytes(), now.bytes()), Math.max(before.throttledMillis(), now.throttledMillis()));
+            return status(activity, Optional.of(mayCountAnew(at) ? now : highest), s.now());
+        }
+        Copied lowest = new Copied(now.bytes(), Math.min(before.throttledMillis(), now.throttledMillis()));
+        return mayCountAnew(at) ? status(activity, Optional.of(lowest), at) : before;
+    }
+
+    /**
+     * The node of a new pod counts from zero, and its shards begin again. The recorded values can be from an earlier
+     * reading. After a standstill, the restarts that it allows must not bring the hold back.
+     */
+    private boolean mayCountAnew(Instant advancedAt) {
+        return s.now().isBefore(advancedAt.plus(STANDSTILL))
+                && s.seen().pods().stream()
+                        .map(Timestamps::created)
+                        .anyMatch(advancedAt.minus(CopyCounters.INTERVAL)::isBefore);
+    }
+
+    private static SnapshotProgressStatus status(
+            SnapshotActivity activity, Optional<Copied> copied, Instant advancedAt) {
+        return new SnapshotProgressStatus(
+                activity.repository(),
+                activity.name(),
+                activity.isRestore() ? Boolean.TRUE : null,
+                activity.done(),
+                copied.map(Copied::bytes).orElse(null),
+                copied.map(Copied::throttledMillis).orElse(null),
+                Timestamps.text(advancedAt));
     }
 
     private static boolean isOf(Task task, SnapshotProgressStatus entry) {

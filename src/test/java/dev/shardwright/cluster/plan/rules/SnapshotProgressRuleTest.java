@@ -33,8 +33,8 @@ class SnapshotProgressRuleTest {
     private SnapshotProgressStatus stored = recorded(TWELVE_HOURS);
 
     @ParameterizedTest
-    @CsvSource({"4, 100, 7", "3, 101, 7", "3, 100, 8"})
-    void shardsBytesAndWaitsForTheRateLimitAreProgress(int shards, long bytes, long throttled) {
+    @CsvSource({"3, 101, 7", "3, 100, 8"})
+    void bytesAndWaitsForTheRateLimitAreProgress(int shards, long bytes, long throttled) {
         SnapshotActivity advanced = snapshot("backups", "long", shards, bytes, throttled);
         assertHolds(true, advanced);
         assertThat(plan(scene(), advanced).snapshots().progress())
@@ -51,8 +51,46 @@ class SnapshotProgressRuleTest {
         assertThat(plan(scene(), UNCHANGED).snapshots().progress()).containsExactly(stored);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 7", "99, 7", "100, 0", "0, 0"})
+    void countersThatFallAndReturnAreNoProgress(long bytes, long throttled) {
+        stored = recorded(60);
+        assertThat(progress(scene(), snapshot("backups", "long", 3, bytes, throttled)))
+                .isEqualTo(stored);
+        stored = recorded(TWELVE_HOURS);
+        assertHolds(false, snapshot("backups", "long", 3, bytes, throttled));
+    }
+
     @Test
-    void restoreHoldsWhileItsBytesChange() {
+    void riseOfOneCounterKeepsTheHighestValueOfTheOther() {
+        assertThat(progress(scene(), snapshot("backups", "long", 3, 0, 8)))
+                .isEqualTo(new SnapshotProgressStatus("backups", "long", null, 3, 100L, 8L, NOW.toString()));
+    }
+
+    @Test
+    void finishedShardBeginsANewCount() {
+        assertThat(progress(scene(), snapshot("backups", "long", 4, 100, 7)))
+                .isEqualTo(new SnapshotProgressStatus("backups", "long", null, 4, null, null, NOW.toString()));
+        stored = new SnapshotProgressStatus("backups", "long", true, 0, null, null, stored.advancedAt());
+        assertHolds(true, restore("backups", "long", 1));
+    }
+
+    @Test
+    void newPodBeginsANewCountButIsNoProgress() {
+        SnapshotActivity again = snapshot("backups", "long", 3, 10, 0);
+        Scene restarted = scene().pod("es-data-0", pod -> pod.ready()
+                .createdAt(NOW.minusSeconds(1800).toString()));
+        assertThat(progress(restarted, again)).as("after a standstill").isEqualTo(stored);
+
+        stored = recorded(60);
+        stored = progress(restarted, again);
+        assertThat(stored.advancedAt()).isEqualTo(recorded(60).advancedAt());
+        assertThat(progress(restarted, snapshot("backups", "long", 3, 11, 0)).advancedAt())
+                .isEqualTo(NOW.toString());
+    }
+
+    @Test
+    void restoreHoldsWhileItsBytesRise() {
         stored = new SnapshotProgressStatus("backups", "long", true, 0, 100L, 0L, stored.advancedAt());
         assertHolds(true, restore("backups", "long", 101));
         assertHolds(false, restore("backups", "long", 100));
@@ -97,6 +135,10 @@ class SnapshotProgressRuleTest {
                 .isEqualTo(holds);
     }
 
+    private SnapshotProgressStatus progress(Scene scene, SnapshotActivity running) {
+        return plan(scene, running).snapshots().progress().getFirst();
+    }
+
     private static SnapshotProgressStatus recorded(int minutesAgo) {
         return new SnapshotProgressStatus(
                 "backups",
@@ -109,8 +151,10 @@ class SnapshotProgressRuleTest {
     }
 
     private static Scene scene() {
-        return Scene.running("master 3 master", "data 2 data")
-                .answers(a -> a.shutdowns().shards("logs/0: es-data-1 es-data-0", "logs/1: es-data-0 es-data-1"));
+        Scene scene = Scene.running("master 3 master", "data 2 data");
+        List.of("es-master-0", "es-master-1", "es-master-2", "es-data-0", "es-data-1")
+                .forEach(node -> scene.pod(node, pod -> pod.ready().createdAt("2026-01-01T00:00:00Z")));
+        return scene.answers(a -> a.shutdowns().shards("logs/0: es-data-1 es-data-0", "logs/1: es-data-0 es-data-1"));
     }
 
     private Plan plan(Scene scene, SnapshotActivity... running) {
