@@ -38,6 +38,7 @@ enum StatusCheck {
             .map(message -> Finding.now(ConditionReason.WritesBlocked, Finding.CLUSTER, message))),
     BlockedDrain(Kind.CAUSE, report -> Finding.of(DrainInUpgrade.problem(report))),
     BlockedRestart(Kind.CAUSE, ChangeFindings::refusedRestart),
+    SnapshotsWithoutGap(Kind.CAUSE, OverlappingSnapshots::ofChange),
     ShrunkVolume(
             Kind.CAUSE,
             report -> Finding.of(VolumeSizes.shrunk(
@@ -65,6 +66,7 @@ enum StatusCheck {
                     .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
     Allocation(Kind.ADVICE, ShardFindings::advice),
     Evictions(Kind.ADVICE, BlockedEvictions::of),
+    EvictionsBehindSnapshots(Kind.ADVICE, OverlappingSnapshots::ofEvictions),
     Difference(
             Kind.ADVICE,
             report -> Finding.advice(report.difference().stream()

@@ -16,6 +16,7 @@ import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.kubernetes.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,12 +35,14 @@ public final class SnapshotRules {
      * What the plan says about snapshots, besides the rule of each node.
      *
      * @param since since when they run without a pause; empty if none runs
+     * @param oldestStart when the oldest snapshot began that holds changes; empty if none does, or if a restore does
      * @param progress what the status records of them
      * @param hibernation why a requested hibernation does not begin yet
      * @param again when the result can change although the facts mean the same
      */
     public record Hold(
             Optional<Instant> since,
+            Optional<Instant> oldestStart,
             List<SnapshotProgressStatus> progress,
             Optional<String> hibernation,
             Optional<Instant> again) {}
@@ -48,6 +51,7 @@ public final class SnapshotRules {
         Optional<String> hibernation = hibernation(s);
         return new Hold(
                 since(s),
+                oldestStart(s),
                 SnapshotProgressRule.of(s).entries(),
                 hibernation,
                 hibernation
@@ -124,6 +128,13 @@ public final class SnapshotRules {
         return s.seen().elasticsearch().known().stream()
                 .flatMap(known -> known.snapshots().stream())
                 .filter(activity -> !progress.standsStill(activity));
+    }
+
+    private static Optional<Instant> oldestStart(PlanContext s) {
+        List<Optional<Instant>> starts = awaited(s).map(SnapshotActivity::start).toList();
+        return starts.contains(Optional.<Instant>empty())
+                ? Optional.empty()
+                : starts.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
     private static Optional<Instant> since(PlanContext s) {
