@@ -20,7 +20,7 @@ public final class HttpData implements DataApi.Connection, HttpIndices, HttpLife
 
     /** Creates a client, and sends nothing yet. */
     public HttpData(Target target) {
-        this(target, Limits.STANDARD);
+        this(target, Limits.PATIENT);
     }
 
     public HttpData(Target target, Limits limits) {

@@ -54,12 +54,21 @@ record NodeClient(
     }
 
     /**
-     * Sends a request.
+     * Sends a request, and once more if a {@link BusyMaster} had too little time for it.
      *
      * @throws RawError.Thrown when the status is not 200
      * @throws InterruptedIOException when the time was up first
      */
     <T> T send(String method, String path, Optional<String> json, Reader<T> reader) throws IOException {
+        try {
+            return sendOnce(method, path, json, reader);
+        } catch (RawError.Thrown e) {
+            String longer = BusyMaster.withMoreTime(path, e.error(), patience).orElseThrow(() -> e);
+            return sendOnce(method, longer, json, reader);
+        }
+    }
+
+    private <T> T sendOnce(String method, String path, Optional<String> json, Reader<T> reader) throws IOException {
         HttpUriRequestBase request = new HttpUriRequestBase(method, URI.create(target.prefix() + path));
         request.setHeader(HttpHeaders.ACCEPT, "application/json");
         byte[] body = json.orElse("").getBytes(StandardCharsets.UTF_8);
