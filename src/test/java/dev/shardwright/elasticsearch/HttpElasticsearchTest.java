@@ -134,17 +134,6 @@ class HttpElasticsearchTest {
     }
 
     @Test
-    void addsTheBytesAndOperationsOfEachRecovery() throws Exception {
-        try (TestServer server = TestServer.plain().answers(200, """
-                {".ds-logs-1": {"shards": [{"id": 2, "stage": "TRANSLOG", "target": {"name": "es-0"},
-                  "index": {"size": {"recovered_in_bytes": 5000000000}}, "translog": {"recovered": 7}}]}}
-                """)) {
-            assertThat(open(BUDGET, server.endpoint("es")).recoveredAmounts().asOptional())
-                    .contains(Map.of(".ds-logs-1[2] es-0 TRANSLOG", 5_000_000_007L));
-        }
-    }
-
-    @Test
     void parsesVersions() throws Exception {
         try (TestServer server = TestServer.plain().answers(200, Answers.VERSIONS)) {
             assertThat(open(NO_DEADLINE, server.endpoint("es"))

@@ -22,7 +22,7 @@ class RecoveredAmountsTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @Test
-    @DisplayName("the operator sees the bytes that a hidden index copies")
+    @DisplayName("the operator sees the bytes that a hidden index copies, although another index has a metadata block")
     void amountsRise(TestNamespaces namespaces) {
         Cluster cluster = namespaces
                 .open("slow-recovery")
@@ -34,6 +34,8 @@ class RecoveredAmountsTest {
         cluster.elastic().send("PUT", "/books", "{\"settings\": {\"number_of_replicas\": 0, \"hidden\": true}}");
         cluster.elastic().index("books", 5000);
         cluster.elastic().send("POST", "/books/_flush", "");
+        cluster.elastic().send("PUT", "/blocked", "{\"settings\": {\"number_of_replicas\": 0}}");
+        cluster.elastic().send("PUT", "/blocked/_settings", "{\"blocks.metadata\": true}");
 
         try (HttpElasticsearch api = new HttpElasticsearch(
                 PolledIndicesTest.asOperator(cluster, cluster.pods().getFirst()))) {

@@ -143,7 +143,7 @@ public final class ClusterReadings {
                 clock.instant());
         waitingShard.update(
                 api, health.orElseThrow().value, processes(view.orElseThrow().value), details, clock.instant());
-        recoveries.update(api, health.orElseThrow().value, clock.instant());
+        recoveries.update(api, health.orElseThrow().value, clock);
         times.add(Duration.between(began, clock.instant()), ofMaster);
         if (PollTimes.isLate(ofMaster) && details.isPresent()) {
             detailsTook = detailsTook.plus(ofMaster);

@@ -4,6 +4,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,8 +21,9 @@ final class RecoveryWatch {
         return standsStill;
     }
 
-    /** Call it after each poll. A request that fails does not fail the poll. */
-    void update(ElasticsearchApi api, ClusterHealth health, Instant now) {
+    /** Call it after each poll. A request that fails changes neither the poll nor the verdict. */
+    void update(ElasticsearchApi api, ClusterHealth health, InstantSource clock) {
+        Instant now = clock.instant();
         int running = health.initializingShards() + health.relocatingShards();
         if (running == 0) {
             due = Optional.empty();
@@ -31,9 +33,11 @@ final class RecoveryWatch {
             due = Optional.of(now.plus(INTERVAL));
         } else if (!now.isBefore(due.get())) {
             Optional<Map<String, Long>> amounts = api.recoveredAmounts().asOptional();
-            standsStill = amounts.isPresent() && amounts.get().size() >= running && amounts.equals(last);
-            last = amounts;
-            due = Optional.of(now.plus(INTERVAL));
+            if (amounts.isPresent()) {
+                standsStill = amounts.get().size() >= running && amounts.equals(last);
+                last = amounts;
+            }
+            due = Optional.of(clock.instant().plus(INTERVAL));
         }
     }
 }

@@ -179,10 +179,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     @Override
     public Reply<Map<String, Long>> recoveredAmounts() {
-        return client.ask(Request.getMap(
-                "/_recovery?active_only=true&expand_wildcards=all&filter_path=" + RecoveriesJson.FILTER,
-                RecoveriesJson.class,
-                RecoveriesJson::amounts));
+        return client.askBriefly(RecoveryRequests.amounts());
     }
 
     @Override

@@ -98,6 +98,11 @@ public final class ClusterClient {
         return ask(Optional.empty(), request, limits.patience());
     }
 
+    /** Sends a request to any node, and does not wait beyond its limit. */
+    public <T> Reply<T> askBriefly(Request<T> request) {
+        return ask(Optional.empty(), request, Duration.ZERO);
+    }
+
     /** Sends a request to this node only. If it answers, it also gets the next requests, so one connection is enough. */
     public <T> Reply<T> askAndStay(Endpoint endpoint, Request<T> request) {
         Reply<T> reply = ask(Optional.of(endpoint), request, limits.patience());
@@ -134,7 +139,7 @@ public final class ClusterClient {
                     first,
                     () -> only.isPresent()
                             ? ask(now, connections, first, request, limits.of(request.kind()), patience)
-                            : askOneAfterTheOther(now, connections, first, request));
+                            : askOneAfterTheOther(now, connections, first, request, patience));
             connections.timedOut(reply instanceof Failure<T> failure && failure.problem() == FailureKind.TIMED_OUT);
             return reply;
         } finally {
@@ -144,14 +149,14 @@ public final class ClusterClient {
     }
 
     private <T> Reply<T> askOneAfterTheOther(
-            State now, Connections connections, Endpoint preferred, Request<T> request) {
+            State now, Connections connections, Endpoint preferred, Request<T> request, Duration patience) {
         long end = System.nanoTime() + limits.of(request.kind()).toNanos();
         List<Endpoint> endpoints = now.target().endpoints();
         int first = endpoints.indexOf(preferred);
         int attempts = Math.min(ATTEMPTS, endpoints.size());
         for (int attempt = 1; ; attempt++) {
             int index = (first + attempt - 1) % endpoints.size();
-            Reply<T> reply = ask(now, connections, endpoints.get(index), request, left(end), limits.patience());
+            Reply<T> reply = ask(now, connections, endpoints.get(index), request, left(end), patience);
             if (!(reply instanceof Failure<T> failure)) {
                 answered(endpoints.get(index));
                 return reply;

@@ -6,6 +6,7 @@ import dev.shardwright.cluster.observation.ClusterReadings.Depth;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecoveryWatchTest {
@@ -38,6 +39,28 @@ class RecoveryWatchTest {
         fake.initializingShards = 1;
         fake.failures.put("recoveries", FailureKind.BLOCKED);
         assertThat(standsStillAfter(5)).isFalse();
+    }
+
+    @Test
+    void failureKeepsTheVerdict() {
+        fake.initializingShards = 1;
+        fake.recoveredAmounts = Map.of("a", 1L);
+        assertThat(standsStillAfter(3)).isTrue();
+
+        fake.failures.put("recoveries", FailureKind.TIMED_OUT);
+        assertThat(standsStillAfter(1)).isTrue();
+        fake.failures.clear();
+        assertThat(standsStillAfter(1)).isTrue();
+    }
+
+    @Test
+    void slowReadingIsFollowedByAWholeInterval() {
+        fake.initializingShards = 1;
+        fake.whenAsked = Optional.of(name -> now = now.plusSeconds(name.equals("recoveries") ? 55 : 0));
+
+        standsStillAfter(3);
+
+        assertThat(fake.count("recoveries")).isEqualTo(2);
     }
 
     private boolean standsStillAfter(int minutes) {
