@@ -14,14 +14,17 @@ spec:
           annotations:
             summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is red: a primary shard is missing.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ClusterRed.md
+        # The minutes are counted, because with "for" each short recovery of another index would begin the time again.
         - alert: ClusterYellow
           expr: |-
             elasticsearch_cluster_health_status{color="yellow"} == 1
-            unless on (namespace, cluster) shardwright_cluster_progressing == 1
-          for: 30m
+            and on (namespace, cluster) count_over_time(max by (namespace, cluster) (
+              elasticsearch_cluster_health_status{color="yellow"} == 1
+              unless on (namespace, cluster) shardwright_cluster_copies_returning == 1
+            )[1h:1m]) > 30
           labels: {severity: warning}
           annotations:
-            summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been yellow for 30 minutes: a replica is missing.'
+            summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been yellow for at least 30 minutes of the last hour: a replica is missing.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ClusterYellow.md
         # The operator moves the data of such nodes to new volumes by itself, if it can.
         - alert: DataWouldBeLost
@@ -44,27 +47,30 @@ spec:
           annotations:
             summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.name }} does not answer, or has no master.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ClusterUnreachable.md
+        # The time of a start counts for the ten minutes. An operator that restarts reports no progress for a moment.
         - alert: NodesMissing
           expr: |-
-            max by (namespace, cluster, name) (
+            count_over_time(max by (namespace, cluster, name) (
               shardwright_node_plan{state!="Member", intent!="Remove", rule!="Paused"}
-            ) == 1
+            )[9m:1m]) >= 9
             unless on (namespace, cluster) shardwright_cluster_progressing == 1
-          for: 10m
+          for: 2m
           labels: {severity: warning}
           annotations:
-            summary: 'A node of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been missing for 10 minutes: {{ $labels.name }}.'
+            summary: 'A node of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been missing for at least 10 minutes: {{ $labels.name }}.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/NodesMissing.md
         - alert: ShardsStuck
           expr: |-
             elasticsearch_cluster_health_unassigned_shards > 0
-            and elasticsearch_cluster_health_initializing_shards == 0
-            and elasticsearch_cluster_health_relocating_shards == 0
-            unless on (namespace, cluster) shardwright_cluster_progressing == 1
-          for: 30m
+            and on (namespace, cluster) count_over_time(max by (namespace, cluster) (
+              elasticsearch_cluster_health_unassigned_shards > 0
+              and elasticsearch_cluster_health_initializing_shards == 0
+              and elasticsearch_cluster_health_relocating_shards == 0
+              unless on (namespace, cluster) shardwright_cluster_copies_returning == 1
+            )[1h:1m]) > 30
           labels: {severity: warning}
           annotations:
-            summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has {{ $value }} unassigned shards, and none is recovering.'
+            summary: 'Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has {{ $value }} unassigned shards, and none was recovering for at least 30 minutes of the last hour.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/ShardsStuck.md
         # At 100 %, Elasticsearch refuses to create indices.
         - alert: ShardLimitNear

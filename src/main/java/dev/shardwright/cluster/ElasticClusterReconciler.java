@@ -104,6 +104,13 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         return state != null && state.progress().isProgressing(cluster, monitor.facts(id), clock.instant());
     }
 
+    /** Whether something brings the missing shard copies of a cluster back. */
+    public boolean areCopiesReturning(ElasticCluster cluster) {
+        ResourceID id = ResourceID.fromResource(cluster);
+        ClusterState state = states.get(id);
+        return state != null && state.progress().areCopiesReturning(cluster, monitor.facts(id), clock.instant());
+    }
+
     /** For each cluster that has had an ElasticUser, whether API keys that should have ended may still be valid. */
     public Map<ResourceID, Boolean> keysOverdue() {
         return directory.realms().keysOverdue();

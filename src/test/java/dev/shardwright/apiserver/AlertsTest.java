@@ -26,12 +26,14 @@ class AlertsTest {
     private static final String CLUSTER = "{namespace='prod',cluster='es'}";
     private static final String NODE = "{namespace='prod',cluster='es',name='es-data-0',es_data_node='true'}";
     private static final String PROGRESSING = "shardwright_cluster_progressing" + CLUSTER;
+    private static final String RETURNING = "shardwright_cluster_copies_returning" + CLUSTER;
     private static final String FIRING = "count by (alertname, severity) (ALERTS{alertstate='firing'})";
 
     /** A cluster without problems. A value for each minute: 1x600 is 1 for ten hours. */
     private static final Map<String, String> HEALTHY = Map.ofEntries(
             Map.entry("shardwright_leader{}", "1x600"),
             Map.entry(PROGRESSING, "0x600"),
+            Map.entry(RETURNING, "0x600"),
             Map.entry("shardwright_recovery_point_action_needed" + CLUSTER, "0x600"),
             Map.entry("shardwright_api_keys_overdue" + CLUSTER, "0x600"),
             Map.entry(condition("ElasticCluster", "Ready", "True", "AllNodesReady"), "1x600"),
@@ -317,6 +319,7 @@ class AlertsTest {
             series.put(of("elasticsearch_cluster_health_status", CLUSTER, "color='yellow'"), "1x400");
             series.put("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "1x400");
             series.put(PROGRESSING, "1x200 0x200");
+            series.put(RETURNING, "1x200 0x200");
             ObjectNode test = test(rule, series);
             expect(test, 200, List.of());
             expect(test, 232, List.of("ClusterYellow warning", "ShardsStuck warning"));
@@ -332,8 +335,47 @@ class AlertsTest {
         series.put(PROGRESSING, "1x30 0x30");
         ObjectNode test = test("slow start", series);
         expect(test, 30, List.of());
-        expect(test, 42, List.of("NodesMissing warning"));
+        expect(test, 33, List.of("NodesMissing warning"));
+
+        series.put(plan("es-data-1", "Keep", "Joining", "none"), "1x15 stale");
+        series.put(PROGRESSING, "1x11 0 1x2 0x30");
+        ObjectNode ended = test("start during which the operator restarts", series);
+        for (int minute = 0; minute <= 30; minute++) {
+            expect(ended, minute, List.of());
+        }
         run();
+    }
+
+    @Test
+    void changeThatProgressesHidesNoOtherReplica() throws IOException, InterruptedException {
+        Map<String, String> series = lackingAReplica();
+        series.put(plan("es-data-0", "Restart", "Member", "SnapshotNotTaken"), "1x200");
+        series.put(PROGRESSING, "1x200");
+        fault(31, "ClusterYellow warning, ShardsStuck warning", series);
+        series.put("elasticsearch_cluster_health_relocating_shards" + CLUSTER, "2x200");
+        fault(31, "ClusterYellow warning", series);
+        run();
+    }
+
+    @Test
+    void shortRecoveriesHideNoOtherReplica() throws IOException, InterruptedException {
+        for (String cycle : List.of("0x27 1 ", "0x8 1 ", "0x19 1x9 ")) {
+            Map<String, String> series = lackingAReplica();
+            for (String metric :
+                    List.of(PROGRESSING, RETURNING, "elasticsearch_cluster_health_initializing_shards" + CLUSTER)) {
+                series.put(metric, cycle.repeat(12).strip());
+            }
+            fault(45, "ClusterYellow warning, ShardsStuck warning", series);
+            fault(87, "ClusterYellow warning, ShardsStuck warning", series);
+        }
+        run();
+    }
+
+    private static Map<String, String> lackingAReplica() {
+        Map<String, String> series = new TreeMap<>();
+        series.put(of("elasticsearch_cluster_health_status", CLUSTER, "color='yellow'"), "1x200");
+        series.put("elasticsearch_cluster_health_unassigned_shards" + CLUSTER, "1x200");
+        return series;
     }
 
     /**
@@ -358,6 +400,7 @@ class AlertsTest {
             restartedProcess(series, node, start);
         }
         series.put(PROGRESSING, "1x" + end + " 0x60");
+        series.put(RETURNING, "1x" + end + " 0x60");
         ObjectNode test = test("planned restart", series);
         for (int minute = 0; minute <= end + 50; minute++) {
             expect(test, minute, List.of());

@@ -59,6 +59,7 @@ public final class Answer {
     private Duration took = Duration.ZERO;
     private WriteBlocks writeBlocks = WriteBlocks.NONE;
     private Optional<AllocationExplanation> explanation = Optional.empty();
+    private int relocating;
     private boolean recoveriesStandStill;
     private Pace pace = Pace.QUICK;
 
@@ -310,6 +311,11 @@ public final class Answer {
         return this;
     }
 
+    public Answer relocating(int copies) {
+        relocating = copies;
+        return this;
+    }
+
     public Answer copiesNothing() {
         recoveriesStandStill = true;
         return this;
@@ -329,7 +335,17 @@ public final class Answer {
                 .filter(c -> c.state() == ShardCopy.State.UNASSIGNED)
                 .count();
         ClusterHealth counters = new ClusterHealth(
-                "es", health, false, nodes.size(), nodes.size(), shards.size(), 0, initializing, unassigned, 0, 0);
+                "es",
+                health,
+                false,
+                nodes.size(),
+                nodes.size(),
+                shards.size(),
+                relocating,
+                initializing,
+                unassigned,
+                0,
+                0);
         return Fixtures.facts(new Known(
                 now.minus(age),
                 "es",

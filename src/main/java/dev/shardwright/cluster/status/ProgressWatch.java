@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.kubernetes.Timestamps;
 import dev.shardwright.kubernetes.status.Conditions;
 import java.time.Duration;
@@ -31,6 +32,8 @@ public final class ProgressWatch {
 
     private Map<String, Instant> unattended = Map.of();
 
+    private volatile MissingCopies copies = MissingCopies.NONE;
+
     /** The current wait; empty for a cluster that waits for nothing. */
     private volatile Optional<Wait> current = Optional.empty();
 
@@ -49,6 +52,7 @@ public final class ProgressWatch {
                 .collect(Collectors.toUnmodifiableMap(
                         subject -> subject, subject -> earlier.getOrDefault(subject, result.now())));
         ReconcileResult report = result.withUnattended(unattended);
+        copies = copies.after(report);
         if (!Progress.isAwaited(report)) {
             remember(Optional.empty());
             return report;
@@ -70,10 +74,21 @@ public final class ProgressWatch {
      * @param facts the current ones, because a recovery that begins or ends causes no reconcile
      */
     public boolean isProgressing(ElasticCluster cluster, ElasticsearchFacts facts, Instant now) {
-        return !Conditions.isTrue(cluster, ConditionType.Stalled.name())
-                && (current.filter(wait -> now.isBefore(wait.lastProgress().deadline()))
-                                .isPresent()
-                        || Progress.recoversCopies(facts, now));
+        return !isStalled(cluster) && (changeProgresses(now) || Progress.recoversCopies(facts, now));
+    }
+
+    /** Whether something brings the missing shard copies back. The alerts about them wait meanwhile. Any thread may call it. */
+    public boolean areCopiesReturning(ElasticCluster cluster, ElasticsearchFacts facts, Instant now) {
+        return !isStalled(cluster) && copies.areReturning(facts.fresh(now, BootstrapView.FRESH), changeProgresses(now));
+    }
+
+    private static boolean isStalled(ElasticCluster cluster) {
+        return Conditions.isTrue(cluster, ConditionType.Stalled.name());
+    }
+
+    private boolean changeProgresses(Instant now) {
+        return current.filter(wait -> now.isBefore(wait.lastProgress().deadline()))
+                .isPresent();
     }
 
     /** An edit that cannot be applied is no progress, although it changes the marks. */

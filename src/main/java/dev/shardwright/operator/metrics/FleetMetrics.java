@@ -32,6 +32,7 @@ public final class FleetMetrics {
     private final StatisticsCache statistics;
     private final Supplier<Map<ResourceID, Boolean>> keysOverdue;
     private final Predicate<ElasticCluster> isProgressing;
+    private final Predicate<ElasticCluster> areCopiesReturning;
 
     /** The metrics of a running operator. */
     public FleetMetrics(Operator operator, ElasticClusterReconciler clusters, InstantSource clock) {
@@ -40,6 +41,7 @@ public final class FleetMetrics {
                 clusters::statistics,
                 clusters::keysOverdue,
                 clusters::isProgressing,
+                clusters::areCopiesReturning,
                 clock,
                 TIMEOUT);
     }
@@ -51,6 +53,7 @@ public final class FleetMetrics {
      * @param statistics reads the statistics of an Elasticsearch cluster
      * @param keysOverdue by cluster, whether API keys that should have ended may still be valid
      * @param isProgressing whether a cluster advances and needs no user
+     * @param areCopiesReturning whether something brings the missing shard copies of a cluster back
      * @param timeout how long {@link #write} waits for Elasticsearch
      */
     FleetMetrics(
@@ -58,10 +61,12 @@ public final class FleetMetrics {
             Function<ResourceID, Reply<Statistics>> statistics,
             Supplier<Map<ResourceID, Boolean>> keysOverdue,
             Predicate<ElasticCluster> isProgressing,
+            Predicate<ElasticCluster> areCopiesReturning,
             InstantSource clock,
             Duration timeout) {
         this.keysOverdue = keysOverdue;
         this.isProgressing = isProgressing;
+        this.areCopiesReturning = areCopiesReturning;
         this.resources = resources;
         this.statistics = new StatisticsCache(statistics, clock, timeout);
     }
@@ -92,14 +97,30 @@ public final class FleetMetrics {
     }
 
     private void writeProgress(List<CustomResource<?, ?>> all, MetricsText text) {
-        String name = "shardwright_cluster_progressing";
-        text.metric(
-                name,
-                "gauge",
-                "1 while a change, a start or a recovery in an ElasticCluster makes progress, otherwise 0.");
+        writeFlag(
+                "shardwright_cluster_progressing",
+                "1 while a change, a start or a recovery in an ElasticCluster makes progress, otherwise 0.",
+                isProgressing,
+                all,
+                text);
+        writeFlag(
+                "shardwright_cluster_copies_returning",
+                "1 while missing shard copies only wait for a node, an upgrade or a recovery, otherwise 0.",
+                areCopiesReturning,
+                all,
+                text);
+    }
+
+    private static void writeFlag(
+            String name,
+            String help,
+            Predicate<ElasticCluster> flag,
+            List<CustomResource<?, ?>> all,
+            MetricsText text) {
+        text.metric(name, "gauge", help);
         for (CustomResource<?, ?> resource : all) {
             if (resource instanceof ElasticCluster cluster) {
-                text.sample(name, isProgressing.test(cluster) ? 1 : 0, ResourceMetrics.names(cluster));
+                text.sample(name, flag.test(cluster) ? 1 : 0, ResourceMetrics.names(cluster));
             }
         }
     }

@@ -69,6 +69,14 @@ class MetricsEndpointTest {
     }
 
     @Test
+    void eachClusterSaysWhetherItsCopiesReturn() {
+        assertThat(text.lines().filter(line -> line.startsWith("shardwright_cluster_copies_returning")))
+                .containsExactly(
+                        "shardwright_cluster_copies_returning{namespace=\"test\",cluster=\"edited\"} 1",
+                        "shardwright_cluster_copies_returning{namespace=\"prod\",cluster=\"search\"} 0");
+    }
+
+    @Test
     void keysThatHaveNotEndedAreReportedForClustersThatExist() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_api_keys_overdue")))
                 .containsExactly("shardwright_api_keys_overdue{namespace=\"prod\",cluster=\"search\"} 1");
@@ -77,7 +85,7 @@ class MetricsEndpointTest {
     @Test
     void invalidStatusDoesNotAffectOtherResources() {
         assertThat(text.lines().filter(line -> line.startsWith("shardwright_") && line.contains("edited")))
-                .allMatch(line -> line.startsWith("shardwright_cluster_progressing"));
+                .allMatch(line -> line.matches("shardwright_cluster_(progressing|copies_returning).*"));
         assertThat(text).contains("name=\"search-hot-0\",intent=\"Keep\"");
     }
 

@@ -126,6 +126,7 @@ final class ServedMetrics implements AutoCloseable {
                 id -> connection.statistics(),
                 () -> Map.of(new ResourceID("search", "prod"), true, new ResourceID("deleted", "prod"), true),
                 cluster -> cluster.getMetadata().getName().equals("search"),
+                cluster -> cluster.getMetadata().getName().equals("edited"),
                 InstantSource.system(),
                 Duration.ofMinutes(1)));
         Router router = Router.router(vertx);

@@ -7,6 +7,7 @@ import dev.shardwright.simulation.World;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,8 @@ final class HealthyMeansQuiet implements Guarantee {
     private static final Set<String> REFUSALS = Set.of("OnlyCopyOfShard");
 
     private final Map<String, Long> pendingSince = new HashMap<>();
+    private final Set<Long> unexplainedMinutes = new HashSet<>();
+    private long lastMinute;
     private long due;
 
     @Override
@@ -53,25 +56,46 @@ final class HealthyMeansQuiet implements Guarantee {
                 Duration.ofMinutes(3),
                 world.resource().condition("Ready", "Unknown").isPresent(),
                 now);
-        boolean standsStill = !world.operator().isProgressing()
-                && world.resource().condition("Stalled", "True").isEmpty();
+        boolean isRefused = world.resource().condition("Stalled", "True").isPresent();
+        boolean standsStill = !world.operator().isProgressing() && !isRefused;
         boolean lacksNode = status.plan().stream()
                 .anyMatch(node -> !"Member".equals(node.state()) && node.intent() != Intent.Remove);
         boolean changes = status.plan().stream().anyMatch(node -> node.intent() != Intent.Keep);
-        alert("NodesMissing", Duration.ofMinutes(10), standsStill && lacksNode, now);
         alert(
-                "ClusterYellow or ShardsStuck",
-                Duration.ofMinutes(30),
-                standsStill && !status.health().equals("green"),
+                "NodesMissing",
+                Duration.ofMinutes(2),
+                lasts("lack", Duration.ofMinutes(8), lacksNode, now) && standsStill,
+                now);
+        countMissingCopies(
+                !isRefused
+                        && !status.health().equals("green")
+                        && !world.operator().areCopiesReturning(),
                 now);
         alert("OperatorStuck", Duration.ofHours(2), standsStill && changes, now);
     }
 
+    private void countMissingCopies(boolean isUnexplained, long now) {
+        long minute = now / 60_000;
+        if (isUnexplained && minute != lastMinute) {
+            unexplainedMinutes.add(minute);
+        }
+        lastMinute = minute;
+        unexplainedMinutes.removeIf(earlier -> earlier <= minute - 60);
+        if (unexplainedMinutes.size() > 30) {
+            throw broken("the alert ClusterYellow or ShardsStuck fires");
+        }
+    }
+
     private void alert(String name, Duration waits, boolean isPending, long now) {
-        if (!isPending) {
-            pendingSince.remove(name);
-        } else if (now - pendingSince.computeIfAbsent(name, first -> now) >= waits.toMillis()) {
+        if (lasts(name, waits, isPending, now)) {
             throw broken("the alert ", name, " fires");
         }
+    }
+
+    private boolean lasts(String name, Duration time, boolean isTrue, long now) {
+        if (!isTrue) {
+            pendingSince.remove(name);
+        }
+        return isTrue && now - pendingSince.computeIfAbsent(name, first -> now) >= time.toMillis();
     }
 }

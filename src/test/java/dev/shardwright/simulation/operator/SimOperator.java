@@ -251,6 +251,13 @@ public final class SimOperator {
                 .isPresent();
     }
 
+    /** The metric shardwright_cluster_copies_returning. */
+    public boolean areCopiesReturning() {
+        return process.filter(
+                        l -> l.state.progress().areCopiesReturning(resource.live(), l.monitor.facts(), clock.instant()))
+                .isPresent();
+    }
+
     /** The number of reconciles so far. */
     public int reconciles() {
         return reconciles;
