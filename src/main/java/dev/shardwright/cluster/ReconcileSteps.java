@@ -40,30 +40,6 @@ public record ReconcileSteps(
         Background background,
         Function<ElasticCluster, List<SnapshotSchedule>> schedules) {
 
-    /** For a namespace without schedules. */
-    public ReconcileSteps(
-            InstantSource clock,
-            Observer observer,
-            LabelRepair labels,
-            Function<ElasticCluster, List<SnapshotRepository>> repositories,
-            Function<ElasticCluster, List<Snapshot>> upgradeSnapshots,
-            CredentialsSource credentials,
-            PlanExecutor executor,
-            Function<ReconcileResult, StatusAdditions> additions,
-            Background background) {
-        this(
-                clock,
-                observer,
-                labels,
-                repositories,
-                upgradeSnapshots,
-                credentials,
-                executor,
-                additions,
-                background,
-                cluster -> List.of());
-    }
-
     public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */
         Credentials reconcile(EffectiveSpec.Draft spec, CredentialsManager manager, Observation seen, Instant now);

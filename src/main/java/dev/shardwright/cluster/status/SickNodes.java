@@ -101,8 +101,8 @@ final class SickNodes {
 
     private static String nextStep(NodePlan node) {
         return node.view().restart().isPresent() && node.view().idle()
-                ? "The operator replaces it when status.plan shows no rule for it. Or do it yourself. "
-                : "A pause ends by itself, so the operator does not restart it. A hang needs you. ";
+                ? "The operator replaces it as requested, unless status.plan names a rule. You need not wait for that. "
+                : "The operator does not restart it, because a pause ends by itself. A hang does not. ";
     }
 
     /**

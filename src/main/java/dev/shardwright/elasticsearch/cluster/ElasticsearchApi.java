@@ -66,17 +66,13 @@ public interface ElasticsearchApi extends StateApi {
      * The bytes and operations that each running recovery has copied, by its shard, its node and its stage. Some recoveries
      * can be missing, so an empty answer says nothing.
      */
-    default Reply<Map<String, Long>> recoveredAmounts() {
-        return Reply.answer(Map.of());
-    }
+    Reply<Map<String, Long>> recoveredAmounts();
 
     /** Why a copy is not assigned, or does not leave a node that is being drained. */
     Reply<AllocationExplanation> explain(ShardCopy copy);
 
     /** How much these snapshots and restores have copied. A task that has no counters is missing. */
-    default Reply<CopyCounters> copied(List<CopyCounters.Task> running) {
-        return Reply.answer(CopyCounters.NONE);
-    }
+    Reply<CopyCounters> copied(List<CopyCounters.Task> running);
 
     /** Nodes that are registered to stop. */
     Reply<Shutdowns> shutdowns();

@@ -12,6 +12,7 @@ import dev.shardwright.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.elasticsearch.cluster.CopyCounters;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeCertificate;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
@@ -195,6 +196,11 @@ final class ScriptedElasticsearch implements ElasticsearchApi.Connection {
     @Override
     public Reply<Map<String, Long>> recoveredAmounts() {
         return reply("recoveries", recoveredAmounts);
+    }
+
+    @Override
+    public Reply<CopyCounters> copied(List<CopyCounters.Task> running) {
+        return Reply.answer(CopyCounters.NONE);
     }
 
     @Override

@@ -148,7 +148,8 @@ public final class RecoveryNamespace extends NoKubernetes implements RepositoryS
                         repositories.forEach(Repository::wake);
                     }
                     return steps.background().follow(cluster, result, mode);
-                }));
+                },
+                steps.schedules()));
     }
 
     private void soon(Runnable task) {

@@ -127,7 +127,8 @@ public final class SimOperator {
                         listener.accept(result);
                         watch(this, result, mode);
                         return Optional.empty();
-                    }));
+                    },
+                    cluster -> List.of()));
             informers.lag(lag);
             monitor.hang(hanging);
         }
