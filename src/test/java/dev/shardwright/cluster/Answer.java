@@ -368,7 +368,8 @@ public final class Answer {
                 explanation,
                 snapshots,
                 recoveriesStandStill,
-                pace));
+                pace,
+                now.minus(age)));
     }
 
     /** The facts of a poll for restarts. */

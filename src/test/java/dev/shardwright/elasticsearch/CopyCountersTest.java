@@ -20,6 +20,12 @@ class CopyCountersTest extends OneServerTest {
               {"repository": "spare", "snapshot": "b", "stats": {"incremental": {"size_in_bytes": 70}}}]}
             """;
 
+    private static final String HEALTH = """
+            {"indices": {"logs-2026.01": {"initializing_shards": 2, "relocating_shards": 0},
+                         "idle": {"initializing_shards": 0, "relocating_shards": 0},
+                         "orders": {"initializing_shards": 1, "relocating_shards": 0}}}
+            """;
+
     @Test
     void snapshotHasItsFilesAndTheWaitsOfItsRepositoryOnAllNodes() {
         answers(200, """
@@ -47,12 +53,9 @@ class CopyCountersTest extends OneServerTest {
 
     @Test
     void indexThatBlocksItsMetadataDoesNotHideTheCountersOfSnapshots() {
-        server.answers(exchange -> {
-            boolean isRecovery = exchange.getRequestURI().getPath().endsWith("/_recovery");
-            TestServer.send(exchange, isRecovery ? 403 : 200, isRecovery ? """
-                    {"error": {"type": "cluster_block_exception", "reason": "index [a] blocked"}, "status": 403}
-                    """ : STATUS);
-        });
+        recoveries(403, """
+                {"error": {"type": "cluster_block_exception", "reason": "index [orders] blocked"}, "status": 403}
+                """);
         assertThat(read(COPYING, new Task(true, "backups", "a")).asOptional().flatMap(all -> all.of(COPYING)))
                 .contains(new Copied(40, 0));
     }
@@ -61,13 +64,28 @@ class CopyCountersTest extends OneServerTest {
     void restoreHasTheBytesOfItsOwnShards() {
         String restored = """
                 {"source": {"repository": "backups", "snapshot": "a"}, "index": {"size": {"recovered_in_bytes": 7}}}""";
-        server.answers(200, """
+        recoveries(200, """
                 {"logs-2026.01": {"shards": [%s, {"index": {"size": {"recovered_in_bytes": 1000}}}]},
                  "orders": {"shards": [%s]}}
                 """.formatted(restored, restored));
         Task restore = new Task(true, "backups", "a");
         assertThat(read(restore).asOptional()).contains(new CopyCounters(Map.of(restore, new Copied(14, 0))));
-        assertThat(server.sent()).singleElement().asString().contains("active_only=true");
+        assertThat(server.sent())
+                .last()
+                .asString()
+                .contains("logs-2026.01", "orders", "active_only=true")
+                .doesNotContain("idle");
+    }
+
+    private void recoveries(int status, String answer) {
+        server.answers(exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            if (path.endsWith("/_recovery")) {
+                TestServer.send(exchange, status, answer);
+            } else {
+                TestServer.send(exchange, 200, path.equals("/_cluster/health") ? HEALTH : STATUS);
+            }
+        });
     }
 
     private void answers(int status, String statistics) {

@@ -13,7 +13,6 @@ import dev.shardwright.elasticsearch.cluster.ClusterView;
 import dev.shardwright.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
-import dev.shardwright.elasticsearch.cluster.SnapshotActivity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,6 +55,7 @@ public final class ClusterReadings {
     private Map<String, String> versions = Map.of(); // by ephemeral id
     private Set<String> askedForVersions = Set.of(); // ephemeral ids
     private int sinceView;
+    private Instant viewPolledAt = Instant.EPOCH;
     private Duration detailsTook = Duration.ZERO;
 
     /** Creates an object without answers. */
@@ -135,15 +135,13 @@ public final class ClusterReadings {
                     FailureKind.UNEXPECTED, "Clusters of different names answer under the addresses of this one."));
         }
         setups.update(api, view.orElseThrow().value.nodes(), clock.instant());
-        copies.update(
-                view.orElseThrow().value.snapshots().stream()
-                        .map(SnapshotActivity::task)
-                        .toList(),
-                api::copied,
-                clock.instant());
+        copies.update(view.orElseThrow().value.snapshots(), api::copied, clock.instant());
         waitingShard.update(
                 api, health.orElseThrow().value, processes(view.orElseThrow().value), details, clock.instant());
         recoveries.update(api, health.orElseThrow().value, clock);
+        if (sinceView == 0) {
+            viewPolledAt = clock.instant();
+        }
         times.add(Duration.between(began, clock.instant()), ofMaster);
         if (PollTimes.isLate(ofMaster) && details.isPresent()) {
             detailsTook = detailsTook.plus(ofMaster);
@@ -202,7 +200,8 @@ public final class ClusterReadings {
                 waitingShard.explanation(),
                 seen.snapshots().stream().map(one -> one.with(copies.last())).toList(),
                 recoveries.standsStill(),
-                times.pace()));
+                times.pace(),
+                viewPolledAt));
     }
 
     /** Any thread may call it. */

@@ -68,6 +68,7 @@ public record ElasticsearchFacts(
      * @param explanation why a shard copy has not moved for some time; empty if there is none, or if it is not known
      * @param snapshots the snapshots and restores that run
      * @param recoveriesStandStill whether shards recover or move, but none has copied anything in the last minute
+     * @param polledAt when the last poll ended that has read the nodes and the snapshots
      */
     public record Known(
             Instant at,
@@ -83,7 +84,8 @@ public record ElasticsearchFacts(
             Optional<AllocationExplanation> explanation,
             List<SnapshotActivity> snapshots,
             boolean recoveriesStandStill,
-            Pace pace) {
+            Pace pace,
+            Instant polledAt) {
         public Known {
             nodes = List.copyOf(nodes);
         }
@@ -116,7 +118,8 @@ public record ElasticsearchFacts(
                     explanation,
                     snapshots,
                     false,
-                    Pace.QUICK);
+                    Pace.QUICK,
+                    at);
         }
 
         /** The facts about a cluster that accepts writes, and in which no shard waits. */
@@ -160,7 +163,8 @@ public record ElasticsearchFacts(
                     explanation,
                     snapshots,
                     recoveriesStandStill,
-                    otherPace);
+                    otherPace,
+                    polledAt);
         }
 
         private boolean meansTheSameAs(Known other) {

@@ -1,10 +1,13 @@
 package dev.shardwright.elasticsearch.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.elasticsearch.answer.PlainText;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.answer.Requests;
+import dev.shardwright.elasticsearch.http.ExactNameClient;
 import dev.shardwright.elasticsearch.http.Limits.Kind;
 import dev.shardwright.elasticsearch.http.Request;
 import java.time.Duration;
@@ -19,8 +22,8 @@ import java.util.function.Function;
 public record CopyCounters(Map<Task, Copied> byTask) {
     public static final CopyCounters NONE = new CopyCounters(Map.of());
 
-    /** The time between two readings. Each asks all data nodes about their shards. */
-    public static final Duration INTERVAL = Duration.ofMinutes(5);
+    /** The time between two readings. Each asks all data nodes about their shards, and can read files of the repository. */
+    public static final Duration INTERVAL = Duration.ofHours(1);
 
     /** With a name, it would read a file for each shard if the snapshot has just ended. */
     private static final String SNAPSHOTS = "/_snapshot/_status?master_timeout=20s&filter_path=snapshots.repository,"
@@ -30,7 +33,7 @@ public record CopyCounters(Map<Task, Copied> byTask) {
     private static final String THROTTLES =
             "/_nodes/stats/repositories?timeout=3s&filter_path=nodes.*.repositories.*." + THROTTLED;
 
-    private static final String RESTORES = "/*/_recovery?active_only=true&expand_wildcards=all&filter_path="
+    private static final String RESTORES = "/_recovery?active_only=true&ignore_unavailable=true&filter_path="
             + "*.shards.source.repository,*.shards.source.snapshot,*.shards.index.size.recovered_in_bytes";
 
     /** A snapshot, or all restores of one. */
@@ -76,12 +79,23 @@ public record CopyCounters(Map<Task, Copied> byTask) {
                         : Optional.empty());
     }
 
-    /** One index with index.blocks.metadata refuses the whole request. */
+    /** Only the indices that recover are named, for the reasons of {@link RecoveryRequests}. */
     private static Request<JsonNode> restores() {
-        return get(RESTORES)
-                .accepting(error -> error.is(403, "cluster_block_exception")
-                        ? Optional.of(MissingNode.getInstance())
-                        : Optional.empty());
+        return Request.<JsonNode>atOneNode(node -> {
+                    ObjectNode all = JsonNodeFactory.instance.objectNode();
+                    for (List<String> part : ExactNameClient.parts(node.send(RecoveryRequests.recoveringIndices()))) {
+                        node.send(restoresOf(part))
+                                .properties()
+                                .forEach(index -> all.set(index.getKey(), index.getValue()));
+                    }
+                    return all;
+                })
+                .as(Kind.SLOW);
+    }
+
+    private static Request<JsonNode> restoresOf(List<String> indices) {
+        return get("/" + ExactNameClient.encoded(indices) + RESTORES)
+                .accepting(error -> error.isBlock() ? Optional.of(MissingNode.getInstance()) : Optional.empty());
     }
 
     private static void addSnapshots(JsonNode status, JsonNode throttles, Map<Task, Copied> all) {

@@ -26,12 +26,16 @@ final class RecoveryRequests {
     static Request<Map<String, Long>> amounts() {
         return Request.atOneNode(node -> {
             Map<String, Long> amounts = new HashMap<>();
-            List<String> indices = node.send(Request.get(COUNTS, Health.class, Health::recovering));
+            List<String> indices = node.send(recoveringIndices());
             for (List<String> part : ExactNameClient.parts(indices)) {
                 amounts.putAll(node.send(amountsOf(part)));
             }
             return amounts;
         });
+    }
+
+    static Request<List<String>> recoveringIndices() {
+        return Request.get(COUNTS, Health.class, Health::recovering);
     }
 
     private static Request<Map<String, Long>> amountsOf(List<String> indices) {

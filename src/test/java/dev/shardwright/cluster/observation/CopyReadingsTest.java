@@ -3,6 +3,7 @@ package dev.shardwright.cluster.observation;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.cluster.RunningSnapshots;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.answer.Reply;
 import dev.shardwright.elasticsearch.cluster.CopyCounters;
@@ -11,6 +12,7 @@ import dev.shardwright.elasticsearch.cluster.CopyCounters.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CopyReadingsTest {
@@ -20,30 +22,43 @@ class CopyReadingsTest {
     private final CopyReadings readings = new CopyReadings();
     private final List<Integer> minutesOfReads = new ArrayList<>();
     private Reply<CopyCounters> reply = Reply.answer(COUNTERS);
+    private int done;
 
     @Test
     void shortSnapshotCostsNoRequestAndALongOneFew() {
         poll(0, 10);
         poll(10, 13, TASK);
         poll(13, 20);
-        poll(20, 32, TASK);
-        assertThat(minutesOfReads).containsExactly(24, 29);
+        poll(20, 150, TASK);
+        assertThat(minutesOfReads).containsExactly(80, 140);
     }
 
     @Test
     void newOperatorReadsAtOnceAndKeepsTheCountersAfterAFailure() {
         poll(0, 1, TASK);
         reply = Reply.failure(FailureKind.UNREACHABLE, "no answer");
-        poll(1, 7, TASK);
-        assertThat(minutesOfReads).containsExactly(0, 5);
+        poll(1, 70, TASK);
+        assertThat(minutesOfReads).containsExactly(0, 60);
         assertThat(readings.last()).isEqualTo(COUNTERS);
+    }
+
+    @Test
+    void finishedShardsReplaceTheReadingAndEndItsCounters() {
+        poll(0, 1, TASK);
+        for (done = 1; done < 10; done++) {
+            poll(done * 50, done * 50 + 50, TASK);
+        }
+        assertThat(minutesOfReads).containsExactly(0);
+        assertThat(readings.last()).isEqualTo(CopyCounters.NONE);
     }
 
     private void poll(int from, int until, Task... running) {
         for (int minute = from; minute < until; minute++) {
             int now = minute;
             readings.update(
-                    List.of(running),
+                    Stream.of(running)
+                            .map(task -> RunningSnapshots.snapshot(task.repository(), task.snapshot(), done, 0, 0))
+                            .toList(),
                     tasks -> {
                         minutesOfReads.add(now);
                         return reply;

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  * in the snapshot.
  */
 public final class SnapshotRules {
-    /** A cluster without changes is read once a minute, and a snapshot may have started since. */
+    /**
+     * A cluster without changes is read once a minute, and a snapshot may have started since. This time counts from the end
+     * of a poll, so that a slow cluster can meet it too.
+     */
     private static final Duration RECENT = Duration.ofSeconds(5);
 
     private SnapshotRules() {}
@@ -84,12 +87,9 @@ public final class SnapshotRules {
                 || s.nodes().stream().noneMatch(node -> node.condition().state() == NodeCondition.State.Member)) {
             return Optional.empty();
         }
-        Duration took = facts.known()
-                .flatMap(Known::details)
-                .map(ElasticsearchFacts.Details::took)
-                .orElse(Duration.ZERO);
-        boolean isRecent =
-                facts.fresh(s.now(), RECENT.plus(took.multipliedBy(3))).isPresent();
+        boolean isRecent = facts.known()
+                .filter(known -> !s.now().isAfter(known.polledAt().plus(RECENT)))
+                .isPresent();
         return awaited(s)
                 .findFirst()
                 .map(activity -> "SnapshotRunning: the hibernation " + describe(activity, s))
