@@ -42,6 +42,13 @@ public final class UsableFacts {
         return nodes.anyMatch(NodeView::mayBeDrained) ? of(seen, bootstrap, now) : forRestarts(seen, bootstrap, now);
     }
 
+    /** The facts of a slow master can be older than usual. They then count only if no pod has changed its readiness since. */
+    public static Optional<Known> forEvictions(Observation seen, Instant now) {
+        return seen.elasticsearch()
+                .fresh(now, LONGEST)
+                .filter(k -> !k.at().isBefore(now.minus(LONGEST)) || !changedReadiness(seen, k.at()));
+    }
+
     private static Optional<Known> forRestarts(Observation seen, BootstrapDecision bootstrap, Instant now) {
         return fresh(seen.elasticsearch(), now)
                 .filter(k -> !k.at().isBefore(now.minus(FRESH)) || !changedReadiness(seen, k.at()))

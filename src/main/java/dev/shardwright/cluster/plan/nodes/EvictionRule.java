@@ -4,7 +4,6 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
-import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UsableFacts;
@@ -47,7 +46,7 @@ public final class EvictionRule {
                 .filter(n -> !n.is(Intent.Remove) || (n.pod().isPresent() && n.hasBeenMember()))
                 .count();
         Optional<ClusterHealth> health =
-                facts.fresh(s.now(), BootstrapView.FRESH).map(ElasticsearchFacts.Known::health);
+                UsableFacts.forEvictions(s.seen(), s.now()).map(ElasticsearchFacts.Known::health);
         if (health.isEmpty()) {
             return Optional.of(false);
         }

@@ -12,9 +12,11 @@ import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.SickScene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.observation.Pace;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.NodeHealth.State;
 import dev.shardwright.kubernetes.Labels;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -329,6 +331,17 @@ class SilentNodeRuleTest {
 
         assertThat(scene.replaced()).isEmpty();
         assertThat(thenChanged(scene).replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void oldAnswerOfASlowMasterAllowsNoEvictionAfterANodeWasAway() {
+        Scene scene = Scene.running("master 1 master", "all 2 data")
+                .answers(a -> a.pace(new Pace(true, Duration.ofMinutes(5))).age(Duration.ofMinutes(3)));
+        assertThat(scene.plan().evictionsAllowed()).contains(true);
+
+        scene.pod(NODE, pod -> pod.running()
+                .condition("Ready", "True", NOW.minusSeconds(10).toString()));
+        assertThat(scene.plan().evictionsAllowed()).contains(false);
     }
 
     @Test
