@@ -20,10 +20,8 @@ final class AgeRule {
     static Optional<Instant> since(IndexDetails index, IndexAge age, Optional<NameDate> names, IndexFacts facts) {
         String name = index.name();
         Optional<Instant> rollover = Optional.ofNullable(facts.rollovers().get(name));
-        if (rollover.isEmpty()
-                && facts.stream(name).isPresent()
-                && WriteIndexRule.writer(name, facts).isEmpty()) {
-            return Optional.empty(); // a later index of the data stream is written to, and it is not known since when
+        if (lacksRollover(name, facts)) {
+            return Optional.empty();
         }
         Optional<Instant> since =
                 switch (age.from()) {
@@ -35,6 +33,13 @@ final class AgeRule {
                                 .map(newest -> later(newest, created)));
                 };
         return since.map(time -> rollover.map(other -> later(time, other)).orElse(time));
+    }
+
+    /** Whether a later index of its data stream is written to, and it is not known since when. */
+    static boolean lacksRollover(String name, IndexFacts facts) {
+        return !facts.rollovers().containsKey(name)
+                && facts.stream(name).isPresent()
+                && WriteIndexRule.writer(name, facts).isEmpty();
     }
 
     private static Optional<Instant> named(IndexDetails index, NameDate dates, IndexFacts facts) {

@@ -104,7 +104,7 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
         private boolean planByAge(IndexDetails index) {
             Optional<Instant> since = AgeRule.since(index, spec.age(), parsed.names(), facts);
             if (since.isEmpty()) {
-                keep(index, LifecycleReason.DateUnknown, unknownAge());
+                keep(index, LifecycleReason.DateUnknown, unknownAge(index));
                 return false;
             }
             List<Step> all = steps(index, since.get());
@@ -221,16 +221,17 @@ record LifecyclePlan(List<Step> steps, List<KeptIndex> kept, List<KeptIndex> unr
             return Optional.empty();
         }
 
-        private String unknownAge() {
+        private String unknownAge(IndexDetails index) {
+            if (AgeRule.lacksRollover(index.name(), facts)) {
+                return "it is not known when it was rolled over";
+            }
             return switch (spec.age().from()) {
                 case Name ->
                     "its name has no date that is completely and only in the form "
                             + Optional.ofNullable(spec.age().pattern()).orElse(NameDate.USUAL)
-                            + ", or it is not known when it was rolled over";
-                case Creation -> "it is not known when it was created or rolled over";
-                case LastWrite ->
-                    "it has no date in the field of spec.age, is closed, or it is not known when it was"
-                            + " rolled over";
+                            + ". To let it age, select it in an IndexLifecycle whose spec.age.pattern fits its name";
+                case Creation -> "it is not known when it was created";
+                case LastWrite -> "it has no date in the field of spec.age, or is closed";
             };
         }
 

@@ -28,7 +28,10 @@ class MixedNamesTest {
 
         assertThat(world.cluster.indices).containsOnlyKeys("app-2026.04.26");
         assertThat(world.next()).isEmpty();
-        assertThat(world.kept("app-2026.04.26")).startsWith("DateUnknown").contains("xxxx.ww");
+        assertThat(world.kept("app-2026.04.26"))
+                .startsWith("DateUnknown")
+                .contains("xxxx.ww", "spec.age.pattern")
+                .doesNotContain("rolled over");
         assertThat(world.ready()).endsWith("have no known age, see status.kept: app-2026.04.26");
     }
 
