@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeProcess;
 import dev.shardwright.cluster.observation.Observation;
@@ -42,13 +43,15 @@ final class SickNodes {
         if (answer.isEmpty()) {
             return stored(node, report);
         }
-        return SickNodeRule.fault(pod, report.seen().elasticsearch(), report.now())
-                .filter(fault -> SickNodeRule.isCertain(fault, answer.get())
-                        || report.wasFound(StatusCheck.SickNode, node.node()))
-                .map(fault -> Finding.now(
-                        ConditionReason.NodeUnhealthy,
-                        node.node(),
-                        node.node() + " " + answer.get().text() + ". " + advice(fault, node, report) + PAGE));
+        ElasticsearchFacts facts = report.seen().elasticsearch();
+        Optional<Fault> found = report.wasFound(StatusCheck.SickNode, node.node())
+                ? SickNodeRule.shownFault(pod, facts, report.now())
+                : SickNodeRule.fault(pod, facts, report.now())
+                        .filter(fault -> SickNodeRule.isCertain(fault, answer.get()));
+        return found.map(fault -> Finding.now(
+                ConditionReason.NodeUnhealthy,
+                node.node(),
+                node.node() + " " + answer.get().text() + ". " + advice(fault, node, report) + PAGE));
     }
 
     /**

@@ -8,8 +8,10 @@ import static dev.shardwright.cluster.SickScene.dropped;
 import static dev.shardwright.cluster.status.Reports.stalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.NodeHealth.State;
 import java.util.Map;
@@ -98,6 +100,19 @@ class SickNodesTest {
                 .condition("ContainersReady", "True"));
 
         assertNoFinding(answering(scene, State.UNREACHABLE, 600));
+    }
+
+    @Test
+    void findingStaysWhileANewMasterStillListsTheNode() {
+        ElasticClusterStatus named = StatusReport.of(Reports.of(answering(dropped(), State.SILENT, 45)));
+        Scene listed = Scene.running("master 1 master", "all 2 data").pod(NODE, SickScene::noLongerReady);
+        ReconcileResult hangs = Reports.of(answering(listed, State.SILENT, 50));
+        ReconcileResult isBack = Reports.of(answering(listed, State.ANSWERS, 0));
+        hangs.cluster().setStatus(named);
+        isBack.cluster().setStatus(named);
+
+        assertThat(Reports.text(hangs, "Stalled")).startsWith(UNHEALTHY);
+        assertThat(Reports.text(isBack, "Stalled")).doesNotContain("NodeUnhealthy");
     }
 
     @Test

@@ -93,12 +93,8 @@ public final class SickNodeRule {
         return facts.lists(pod) ? Optional.empty() : shownFault(pod, facts, now);
     }
 
-    /** Whether the node's own answer shows a fault. A master goes on listing a silent node for half a minute. */
-    static boolean showsFault(Pod pod, ElasticsearchFacts facts, Instant now) {
-        return shownFault(pod, facts, now).isPresent();
-    }
-
-    private static Optional<Fault> shownFault(Pod pod, ElasticsearchFacts facts, Instant now) {
+    /** The fault that the node's own answer shows. A master lists a silent node for half a minute, and so does the next one. */
+    public static Optional<Fault> shownFault(Pod pod, ElasticsearchFacts facts, Instant now) {
         Optional<OwnAnswer> answer =
                 facts.ownAnswerOf(pod).filter(last -> last.at().isAfter(now.minus(FRESH)));
         if (answer.isEmpty() || NodeCondition.isOnSilentHost(pod)) {

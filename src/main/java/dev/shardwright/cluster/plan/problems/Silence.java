@@ -11,6 +11,7 @@ import dev.shardwright.cluster.resources.RestartRequest;
 import dev.shardwright.kubernetes.Digest;
 import dev.shardwright.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  * @param isRequested whether a user has since changed the spec of the node, run kubectl rollout restart or deleted its claim
  */
 public record Silence(Instant since, Requests before, boolean isRequested) {
+
+    /** Two polls fail within this time. */
+    private static final Duration SHORT_OUTAGE = Duration.ofSeconds(15);
 
     /**
      * What users have requested for one node.
@@ -75,18 +79,20 @@ public record Silence(Instant since, Requests before, boolean isRequested) {
             boolean isRequested = requests.get().addTo(silence.before) || isClaimDeletedAfter(silence.since, pod, seen);
             return Optional.of(new Silence(silence.since, silence.before, isRequested));
         }
-        boolean begins = SickNodeRule.showsFault(pod, facts, now) || (masterLacksIt && NodeCondition.hasServed(pod));
+        boolean begins =
+                SickNodeRule.shownFault(pod, facts, now).isPresent() || (masterLacksIt && NodeCondition.hasServed(pod));
         return begins
                 ? Optional.of(new Silence(now.truncatedTo(ChronoUnit.SECONDS), requests.get(), false))
                 : Optional.empty();
     }
 
-    /** A node that answers while no master is elected is not at fault. */
+    /** A node that answers while no master does is not at fault. A single failed poll ends nothing. */
     private static boolean hasEnded(Pod pod, ElasticsearchFacts facts, Instant now) {
         if (facts.lists(pod)) {
-            return !SickNodeRule.showsFault(pod, facts, now);
+            return SickNodeRule.shownFault(pod, facts, now).isEmpty();
         }
-        return facts.noMaster().isPresent()
+        return facts.pollFailure().isPresent()
+                && !facts.isShortOutage(now, SHORT_OUTAGE)
                 && facts.ownAnswerOf(pod).filter(OwnAnswer::isSound).isPresent();
     }
 

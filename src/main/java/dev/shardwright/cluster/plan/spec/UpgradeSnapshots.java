@@ -72,7 +72,7 @@ public record UpgradeSnapshots(
         return "no writable SnapshotRepository is meant for the whole cluster, by spec.restoreFrom or by an active"
                 + " SnapshotSchedule that excludes nothing. If those who can read "
                 + (writable.size() == 1 ? writable.getFirst() : "one of " + ShortList.of(writable, 5))
-                + " may see all documents and password hashes, set spec.restoreFrom: {repositoryRef: {name: "
+                + " may see all documents and password hashes, give it such a schedule, or set spec.restoreFrom: {repositoryRef: {name: "
                 + (writable.size() == 1 ? writable.getFirst() : "<its name>") + "}}";
     }
 

@@ -124,13 +124,24 @@ class SilentNodeRuleTest {
         assertThat(scene.changed().blockedBy(NODE)).contains(NodeRule.NodeSilent);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TIMED_OUT", "NO_MASTER", "UNREACHABLE"})
+    void nodeThatAnswersAgainIsNotSilentWhileTheMasterHangs(FailureKind polls) {
+        Scene scene = answering(dropped(), State.SILENT, 0).reconciledBefore(30);
+
+        scene.facts(alone(polls).observe().elasticsearch());
+
+        assertThat(answering(scene, State.ANSWERS, 5).node(NODE).toStatus().silence())
+                .isNull();
+    }
+
     @Test
     void requestSurvivesAFailedPoll() {
         Scene scene = thenChanged(answering(dropped(), State.NO_MASTER, 60));
         ElasticsearchFacts outside = scene.observe().elasticsearch();
-        scene.facts(alone(FailureKind.TIMED_OUT).observe().elasticsearch());
+        scene.facts(dropped().failing(FailureKind.TIMED_OUT).observe().elasticsearch());
 
-        answering(scene, State.NO_MASTER, 60).reconciledBefore(5);
+        answering(scene, State.NO_MASTER, 60).reconciledBefore(0);
 
         assertThat(scene.facts(outside).replaced()).containsExactly(NODE);
     }
