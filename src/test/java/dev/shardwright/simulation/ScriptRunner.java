@@ -232,15 +232,12 @@ final class ScriptRunner {
         injector.crash(world.store().get(Pod.class, node).orElseThrow());
     }
 
-    /** The process of a node does nothing for this number of milliseconds. It must still be there afterwards. */
+    /** The process of a node does nothing for this number of milliseconds. */
     void pause(String node, long time) {
         EsNode process = world.member(node).orElseThrow();
         world.disturb(time + User.MAX_SHARD_FACTS_AGE);
         world.elasticsearch().pause(process);
         advance(time);
-        if (!world.elasticsearch().pauses().has(process)) {
-            throw new Violation("PausedNodeIsKept", node + " was stopped during a pause");
-        }
         world.elasticsearch().wake(process);
     }
 

@@ -7,12 +7,14 @@ import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.SickScene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.elasticsearch.answer.FailureKind;
 import dev.shardwright.elasticsearch.cluster.ClusterHealth.Status;
 import dev.shardwright.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.kubernetes.apply.Applier;
 import dev.shardwright.kubernetes.cache.Children;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -148,10 +150,12 @@ class MovingPodsTest {
     }
 
     @Test
-    void nodeThatStartsIsProtectedUntilItIsLate() {
+    void nodeIsProtectedUntilItHasStartedAndIsLate() {
         act(notJoinedFor(10));
         assertThat(data().getUnhealthyPodEvictionPolicy()).isNull();
         act(notJoinedFor(600));
+        assertThat(data().getUnhealthyPodEvictionPolicy()).isNull();
+        act(SickScene.answering(notJoinedFor(600), "es-data-2", NodeHealth.State.NO_MASTER, 60));
         assertThat(data().getUnhealthyPodEvictionPolicy()).isEqualTo("AlwaysAllow");
     }
 

@@ -2,13 +2,13 @@ package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.PodWait;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
 import dev.shardwright.cluster.plan.problems.SickNodeRule;
 import dev.shardwright.cluster.plan.problems.Silence;
 import dev.shardwright.kubernetes.Timestamps;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,9 +17,6 @@ import java.util.Optional;
  * later request has made idle are replaced one at a time, because the others may come back meanwhile.
  */
 final class SilentNodeRule {
-
-    /** A kubelet removes a pod within seconds after its grace period. On a lost host, the pod stays for good. */
-    private static final Duration OVERDUE = Duration.ofMinutes(1);
 
     private SilentNodeRule() {}
 
@@ -68,9 +65,11 @@ final class SilentNodeRule {
             return true;
         }
         if (other.condition().state() == NodeCondition.State.Leaving) {
-            return Timestamps.parse(other.pod().get().getMetadata().getDeletionTimestamp())
-                    .filter(end -> s.now().isBefore(end.plus(OVERDUE)))
-                    .isPresent();
+            // A pod on a lost host never terminates.
+            return PodWait.of(other.pod().get(), s.seen(), s.now())
+                    .flatMap(PodWait::lateFrom)
+                    .filter(s.now()::isAfter)
+                    .isEmpty();
         }
         Instant since = silent.silence().orElseThrow().since();
         return !Timestamps.created(other.pod().get()).isBefore(since)

@@ -254,6 +254,16 @@ class SilentNodeRuleTest {
         assertThat(answering(scene, SECOND, State.NO_MASTER, 0).replaced()).containsExactly(NODE);
     }
 
+    /** Until the cache has a deletion, the pod has the time of its creation as that of its deletion. */
+    @Test
+    void nextNodeWaitsForADeletionThatTheCacheLacks() {
+        String created = NOW.minusSeconds(3600).toString();
+        Scene scene = thenChanged(bothSilent())
+                .pod(SECOND, pod -> pod.running().createdAt(created).leavingAt(created));
+
+        assertThat(scene.replaced()).isEmpty();
+    }
+
     @Test
     void nextNodeWaitsWhileTheReplacedOneHasNoPod() {
         assertThat(thenChanged(bothSilent()).podless(SECOND).replaced()).isEmpty();
