@@ -76,7 +76,8 @@ final class SlowStory {
     }
 
     private static Slowness slowness(long seed) {
-        return Slowness.values()[Math.floorMod(seed, Slowness.values().length)];
+        List<Slowness> all = List.of(Slowness.values());
+        return all.get(Math.floorMod(seed, all.size()));
     }
 
     private static Edit edit(long seed) {
