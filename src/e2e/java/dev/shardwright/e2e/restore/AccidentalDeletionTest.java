@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("An accidental deletion")
 class AccidentalDeletionTest {
     @Test
-    @DisplayName("retention keeps the fullest run, and an event, the recovery point and _latest name it")
+    @DisplayName("retention keeps the fullest run, and events, the recovery point and _latest name it")
     void fullestRunIsKeptAndNamed(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         Shop shop = new Shop(
@@ -58,7 +58,8 @@ class AccidentalDeletionTest {
         restore(shop, "fullest", fullest);
         assertThat(elastic.count("fullest-orders")).isEqualTo(1000);
 
-        assertThat(drops(shop)).singleElement().satisfies(event -> {
+        // Each of the two runs has less than half of the one before it.
+        assertThat(drops(shop)).hasSize(2).allSatisfy(event -> {
             assertThat(event.getType()).isEqualTo("Normal");
             assertThat(event.getMessage()).contains("kubectl shardwright restore", "--snapshot " + fullest);
         });
