@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class LastingStorageTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final String SCHEDULE =
-            "schedule: '* * * * *'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: %s}}}\n";
+            "schedule: '%s'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: %s}}}\n";
 
     private Resources resources;
 
@@ -105,7 +105,7 @@ class LastingStorageTest {
 
     /** The schedule has the name of its repository. Returns the name of the Snapshot. */
     private String scheduleWithOneRun(TestNamespace namespace, String name) {
-        resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(name));
+        resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(RequestedRuns.LEAP_DAY, name));
         return new RequestedRuns(namespace, name).run(name);
     }
 }

@@ -115,8 +115,8 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
         resources.apply(
                 "SnapshotSchedule",
                 "often",
-                "{schedule: '* * * * *', suspend: true, template: {spec: {repositoryRef: {name: %s}}}, %s}"
-                        .formatted(repository, more));
+                "{schedule: '%s', suspend: true, template: {spec: {repositoryRef: {name: %s}}}, %s}"
+                        .formatted(RequestedRuns.LEAP_DAY, repository, more));
     }
 
     SnapshotScheduleStatus schedule() {

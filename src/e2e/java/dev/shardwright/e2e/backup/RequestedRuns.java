@@ -13,8 +13,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
-/** Adds runs to a suspended schedule, so that a test decides when they happen, and waits for no full minute. */
+/** Adds runs to a schedule, so that a test decides when they happen, and waits for no full minute. */
 public record RequestedRuns(TestNamespace namespace, String schedule) {
+    /** The times of such a schedule. With frequent ones it would run, or if suspended, soon report missed runs. */
+    public static final String LEAP_DAY = "0 3 29 2 *";
+
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -70,17 +70,21 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
 
     /** Creates a suspended schedule for the repository of {@link #withRepository}, and gives it one run. */
     void takeOneSnapshot(TestNamespace namespace) {
-        schedule("suspend: true");
+        schedule(RequestedRuns.LEAP_DAY, "suspend: true");
         new RequestedRuns(namespace, "often").run("backups");
         resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
     }
 
     void schedule(String more) {
+        schedule("* * * * *", more);
+    }
+
+    private void schedule(String cron, String more) {
         resources.apply("SnapshotSchedule", "often", """
-                schedule: "* * * * *"
+                schedule: "%s"
                 retention: {maxCount: 3}
                 template: {spec: {repositoryRef: {name: backups}}}
-                """ + more);
+                """.formatted(cron) + more);
     }
 
     void manage() {

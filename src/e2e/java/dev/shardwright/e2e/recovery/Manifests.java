@@ -18,9 +18,6 @@ final class Manifests {
     static final String BACKUPS = "backups";
     static final String SCHEDULE = "often";
 
-    /** Such a schedule is active, but a test requests each of its runs. */
-    static final String LEAP_DAY = "0 3 29 2 *";
-
     private static final String FORMER = "former";
     private static final String OFFSITE = "offsite";
     private static final String SECOND_SCHEDULE = "second";
@@ -107,7 +104,7 @@ final class Manifests {
             applyRepository(FORMER, plot.move() == Plot.Move.OLD_ONE_READ_ONLY && repository.equals(BACKUPS));
         }
         applyRepository(repository, false);
-        applySchedule(LEAP_DAY);
+        applySchedule(RequestedRuns.LEAP_DAY);
         if (plot.secondSchedule() == Plot.SecondSchedule.OTHER_REPOSITORY) {
             applyRepository(OFFSITE, false);
         }
@@ -116,7 +113,7 @@ final class Manifests {
                     schedule: "%s"
                     template: {spec: %s}
                     """.formatted(
-                            LEAP_DAY, RequestedRuns.spec(secondRepository(), secondIndices())));
+                            RequestedRuns.LEAP_DAY, RequestedRuns.spec(secondRepository(), secondIndices())));
         }
     }
 

@@ -93,7 +93,7 @@ final class SavedCluster {
                 schedule: "%s"
                 template: {spec: %s}
                 """.formatted(
-                        Manifests.LEAP_DAY, RequestedRuns.spec(repository, List.of(indices))));
+                        RequestedRuns.LEAP_DAY, RequestedRuns.spec(repository, List.of(indices))));
         return new Schedule(name, repository, List.of(indices));
     }
 

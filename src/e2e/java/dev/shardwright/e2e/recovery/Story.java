@@ -1,6 +1,7 @@
 package dev.shardwright.e2e.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Console;
@@ -219,7 +220,7 @@ final class Story {
                 Cluster.FORMATION,
                 () -> Api.condition(api.schedule(), "Ready"),
                 () -> !before.containsAll(runs()));
-        git.applySchedule(Manifests.LEAP_DAY);
+        git.applySchedule(RequestedRuns.LEAP_DAY);
         Waiting.until(
                 "the end of the runs", Cluster.FORMATION, api::namespace, () -> !Api.condition(api.schedule(), "Ready")
                         .isEmpty());
