@@ -117,7 +117,8 @@ class ExternalClusterSnapshotTest {
     void drillPasses() {
         Resources resources = offsite.resources();
         offsite.repository("backups", "backups", "drills", "");
-        String schedule = "schedule: '* * * * *'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: backups}}}\n";
+        String schedule = "schedule: '%s'\nsuspend: true\ntemplate: {spec: {repositoryRef: {name: backups}}}\n"
+                .formatted(RequestedRuns.LEAP_DAY);
         resources.apply(
                 "SnapshotSchedule",
                 "often",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -34,7 +35,7 @@ class AnnouncedLossTest {
                 namespaces.open("shop"),
                 S3Server.minio(namespaces.open("bucket")).bucket("backups"),
                 1);
-        String git = shop.git(false).replace("\"* * * * *\"", "\"0 3 29 2 *\"");
+        String git = shop.git(false).replace("* * * * *", RequestedRuns.LEAP_DAY);
         shop.namespace().apply(git);
         shop.awaitServing();
         awaitPoint(shop, point -> point.outcome() == RecoveryPoint.Outcome.StartsEmpty);
