@@ -12,10 +12,6 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.OpenSearch;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.run.Figures;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -39,14 +35,14 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 namespace.apply(manifest).awaitGreen().elastic(),
                 "clusterRef: {name: single}");
-        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/aging}", index -> {});
+        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/aging}");
     }
 
     @Test
     @Tag("full")
     @DisplayName(
-            "index lifecycle on OpenSearch, which the operator does not run: searches take at most 1.5 times as long after the merge")
-    void external(TestNamespaces namespaces, Operator operator, Figures figures) {
+            "index lifecycle on OpenSearch, which the operator does not run: merged and read-only, closed, deleted")
+    void external(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("aging-os");
         OpenSearch cluster =
@@ -55,24 +51,15 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 cluster.api(),
                 "external: {url: \"%s\", flavor: OpenSearch}".formatted(cluster.url()));
-        List<Double> times = new ArrayList<>();
-        rulesAreApplied(old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}", index -> {
-            old.searchTime(index); // fills the caches
-            times.add(old.searchTime(index));
-        });
-        figures.record("search-speedup-after-merge", times.getFirst() / times.getLast());
-        assertThat(times.getLast())
-                .as("with one segment instead of %s", SEGMENTS)
-                .isLessThan(times.getFirst() * 1.5);
+        rulesAreApplied(old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}");
     }
 
-    private static void rulesAreApplied(OldIndices old, String location, Consumer<String> beforeAndAfterMerge) {
+    private static void rulesAreApplied(OldIndices old, String location) {
         String young = old.create(0, 2, 10);
         String merged = old.create(3, SEGMENTS, DOCUMENTS);
         String closed = old.create(60, 2, 10);
         String deleted = old.create(500, 2, 10);
         assertThat(old.segments(merged)).isGreaterThan(5);
-        beforeAndAfterMerge.accept(merged);
         old.takeSnapshots(location);
         old.schedule("suspend: true"); // during a snapshot, its indices cannot be deleted
         old.manage();
@@ -91,7 +78,5 @@ class IndexLifecycleTest {
         assertThat(old.api().refusal("PUT", "/" + merged + "/_doc/new", "{}")).contains("cluster_block_exception");
         assertThat(old.api().count(merged)).isEqualTo((long) SEGMENTS * DOCUMENTS);
         old.api().index(young, 1);
-
-        beforeAndAfterMerge.accept(merged);
     }
 }

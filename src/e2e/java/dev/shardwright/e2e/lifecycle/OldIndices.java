@@ -125,17 +125,4 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
                 .at("/_all/total/segments/count")
                 .asLong(-1);
     }
-
-    /** The milliseconds for 100 searches without the request cache. */
-    double searchTime(String index) {
-        long start = System.nanoTime();
-        for (int i = 0; i < 100; i++) {
-            api.send(
-                    "POST",
-                    "/" + index + "/_search?request_cache=false",
-                    "{\"query\":{\"match\":{\"text\":\"word%d other%d\"}},\"sort\":[{\"n\":\"desc\"}]}"
-                            .formatted(i % 97, i % 13));
-        }
-        return (System.nanoTime() - start) / 1e6;
-    }
 }
