@@ -2,7 +2,6 @@ package dev.shardwright.bench;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasConditions;
-import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.base.kubernetes.Names;
@@ -83,15 +82,6 @@ public final class Fleet implements AutoCloseable {
             workers.shutdownNow();
         }
         awaitSettled();
-        // A cluster reports it up to ten seconds later. That write would count as one of the operator's restart.
-        FastWaiting.until("the recovery points", () -> names.stream().allMatch(this::hasRecoveryPoint));
-    }
-
-    /** Until the repository has been read, the point has no request. */
-    private boolean hasRecoveryPoint(String cluster) {
-        RecoveryPoint point =
-                status.get(ElasticCluster.class, cluster).getStatus().recoveryPoint();
-        return point != null && point.request() != null;
     }
 
     /** A user or a repository that comes after its cluster would cost a write to each pod. */

@@ -69,6 +69,8 @@ public final class FleetRestart {
     }
 
     public List<Line> measure() {
+        // A settled cluster can still have to copy the recovery point of its repository. Verifications never end.
+        NoMoreWrites.await(installation, write -> !isOfRepository(write));
         fleet.status().takeLapses();
         installation.operator().scale(0);
         changedBefore.forEach(this::change);
@@ -183,7 +185,10 @@ public final class FleetRestart {
     }
 
     private boolean isDue(Requests.Request write) {
-        return write.resource().equals("snapshotrepositories/status")
-                && !write.at().isBefore(due.get(write.name()));
+        return isOfRepository(write) && !write.at().isBefore(due.get(write.name()));
+    }
+
+    private static boolean isOfRepository(Requests.Request write) {
+        return write.resource().equals("snapshotrepositories/status");
     }
 }

@@ -1,9 +1,11 @@
 package dev.shardwright.bench;
 
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.e2e.harness.clients.Requests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** Waits until the operator has nothing more to do. */
 public final class NoMoreWrites {
@@ -19,6 +21,11 @@ public final class NoMoreWrites {
      * or the time of the call if it wrote nothing.
      */
     public static Instant await(Installation installation) {
+        return await(installation, write -> true);
+    }
+
+    /** The same, for an operator that never stops some writes. Only those that match count. */
+    public static Instant await(Installation installation, Predicate<Requests.Request> counts) {
         Instant from = Instant.now();
         Instant[] last = {from};
         Instant[] polled = {from};
@@ -28,7 +35,10 @@ public final class NoMoreWrites {
             if (Duration.between(polled[0], now).compareTo(POLL_INTERVAL) < 0) {
                 return false;
             }
-            var made = installation.requests(polled[0].minusSeconds(1), now).writes();
+            var made = installation
+                    .requests(polled[0].minusSeconds(1), now)
+                    .writes()
+                    .where(counts);
             polled[0] = now;
             writes.set(made.size());
             made.all().forEach(r -> last[0] = r.at().isAfter(last[0]) ? r.at() : last[0]);
