@@ -69,7 +69,8 @@ public final class FleetRestart {
     }
 
     public List<Line> measure() {
-        // A settled cluster can still have to copy the recovery point of its repository. Verifications never end.
+        // A settled cluster can still have to copy the recovery point of its repository.
+        // The wait leaves out the writes to repositories, because their verifications never end.
         NoMoreWrites.await(installation, write -> !isOfRepository(write));
         fleet.status().takeLapses();
         installation.operator().scale(0);

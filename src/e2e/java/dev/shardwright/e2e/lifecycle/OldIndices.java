@@ -52,8 +52,7 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
             int first = segment * documentsEach;
             StringBuilder bulk = new StringBuilder();
             for (int i = first; i < first + documentsEach; i++) {
-                bulk.append("{\"index\":{\"_id\":\"%d\"}}\n{\"n\":%d,\"text\":\"word%d other%d\"}\n"
-                        .formatted(i, i, i % 97, i % 13));
+                bulk.append("{\"index\":{\"_id\":\"%d\"}}\n{\"n\":%d}\n".formatted(i, i));
             }
             api.send("POST", "/" + index + "/_bulk?refresh=true", bulk.toString());
         }

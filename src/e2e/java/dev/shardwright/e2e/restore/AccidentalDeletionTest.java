@@ -34,7 +34,7 @@ class AccidentalDeletionTest {
                 namespaces.open("shop"),
                 S3Server.minio(namespaces.open("bucket")).bucket("backups"),
                 1);
-        shop.namespace().apply(shop.git(false).replace("* * * * *", RequestedRuns.LEAP_DAY));
+        shop.namespace().apply(shop.gitWithRareSchedule());
         shop.awaitServing();
         Elastic elastic = shop.cluster().elastic();
         RequestedRuns runs = new RequestedRuns(shop.namespace(), "often");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -35,7 +34,7 @@ class AnnouncedLossTest {
                 namespaces.open("shop"),
                 S3Server.minio(namespaces.open("bucket")).bucket("backups"),
                 1);
-        String git = shop.git(false).replace("* * * * *", RequestedRuns.LEAP_DAY);
+        String git = shop.gitWithRareSchedule();
         shop.namespace().apply(git);
         shop.awaitServing();
         awaitPoint(shop, point -> point.outcome() == RecoveryPoint.Outcome.StartsEmpty);

@@ -3,7 +3,6 @@ package dev.shardwright.e2e.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -40,7 +39,7 @@ class RecoveryOfFeaturesTest {
                 namespaces.open("shop"),
                 S3Server.minio(namespaces.open("bucket")).bucket("backups"),
                 1);
-        git = shop.git(false).replace("* * * * *", RequestedRuns.LEAP_DAY);
+        git = shop.gitWithRareSchedule();
         shop.namespace().apply(git);
         shop.awaitServing();
         fill();

@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
@@ -56,6 +57,11 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
                                         "REPLICAS",
                                         nodes == 1 ? "0" : "1")))
                 .replaceAll("(---\n)+", "---\n");
+    }
+
+    /** As {@link #git}, for a test that takes or requests each snapshot itself. */
+    String gitWithRareSchedule() {
+        return git(false).replace("* * * * *", RequestedRuns.LEAP_DAY);
     }
 
     /** It writes from the first moment, and would create its index in an empty cluster. */
