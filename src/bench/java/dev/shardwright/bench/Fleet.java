@@ -41,6 +41,9 @@ public final class Fleet implements AutoCloseable {
     /** Enough to keep the processors busy, and so few that no cluster passes a time limit of the operator. */
     private static final int CREATED_AT_ONCE = 25;
 
+    /** The time limit is for this many clusters, so that it does not depend on the size of the fleet. */
+    private static final int AWAITED_AT_ONCE = 100;
+
     private static final int CONNECTIONS = 4;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -71,13 +74,17 @@ public final class Fleet implements AutoCloseable {
             List<CompletableFuture<Void>> tasks = names.stream()
                     .map(name -> CompletableFuture.runAsync(() -> create(name, pods), workers))
                     .toList();
-            Waiting.until(
-                    "the fleet",
-                    TIMEOUT,
-                    this::progress,
-                    () -> tasks.stream().allMatch(CompletableFuture::isDone)
-                            || tasks.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
-            tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+            for (int first = 0; first < tasks.size(); first += AWAITED_AT_ONCE) {
+                List<CompletableFuture<Void>> part =
+                        tasks.subList(first, Math.min(first + AWAITED_AT_ONCE, tasks.size()));
+                Waiting.until(
+                        "the fleet",
+                        TIMEOUT,
+                        this::progress,
+                        () -> part.stream().allMatch(CompletableFuture::isDone)
+                                || tasks.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+                tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+            }
         } finally {
             workers.shutdownNow();
         }
