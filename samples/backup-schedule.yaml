@@ -1,4 +1,4 @@
-# A cluster with a snapshot every night at 2:00. Snapshots are kept for 30 days. Every Sunday a drill restores the newest
+# A cluster with a snapshot every night at 2:00. Snapshots are kept for 30 days. Every Sunday a test restores the newest
 # one under other names, counts the documents, and deletes the restored indices. To see it: kubectl get essched -w
 # With throwAwayCluster instead of scratchIndices, the operator needs an additional permission: deploy/drill-clusters.
 # Replace the keys, bucket and region before you apply it.
@@ -19,6 +19,8 @@ spec:
   # On empty volumes, the newest complete backup comes back before clients are served.
   restoreFrom:
     repositoryRef: {name: backups}
+    # Add this when the first snapshot exists. Then a bucket that looks empty cannot start an empty cluster.
+    # ifNone: Wait
   config:
     # A search fails if a shard does not answer, and does not return fewer hits. So searches of a red index fail too.
     search.default_allow_partial_results: false

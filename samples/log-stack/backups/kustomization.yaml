@@ -1,4 +1,5 @@
-# A snapshot every night. Old indices are deleted only if a snapshot has them. Enter the keys here, and the bucket in backups.yaml.
+# A snapshot every night, from which a lost cluster comes back. Old indices are deleted only if a snapshot has them.
+# Enter the keys here, and the bucket in backups.yaml.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [backups.yaml]
@@ -7,6 +8,9 @@ secretGenerator:
     literals: [access_key=change-me, secret_key=change-me-please]
     options: {disableNameSuffixHash: true}
 patches:
+  - target: {kind: ElasticCluster}
+    patch: |
+      - {op: add, path: /spec/restoreFrom, value: {repositoryRef: {name: backups}}}
   - target: {kind: IndexLifecycle}
     patch: |
       - {op: remove, path: /spec/allowDeletionWithoutSnapshot}

@@ -152,6 +152,14 @@ class LogStackTest {
     }
 
     @Test
+    void withBackupsTheClusterComesBackAfterALoss() throws IOException {
+        add("backups");
+        assertThat(apply()).contains("snapshotrepository.shardwright.dev/backups serverside-applied");
+        assertThat(get("elasticcluster/logs", "{.spec.restoreFrom.repositoryRef.name}"))
+                .isEqualTo("backups");
+    }
+
+    @Test
     void monitoringCanBeAdded() throws IOException {
         add("monitoring");
         Kubectl rendered = server.kubectl("kustomize", folder.toString());
