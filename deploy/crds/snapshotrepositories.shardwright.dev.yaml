@@ -477,8 +477,8 @@ spec:
                 conditions:
                   description: "Ready: registered, verified by every node of the cluster,\
                     \ and its snapshots can be read. Trusted: False while all its\
-                    \ snapshots are in doubt, otherwise absent. Stalled: a user must\
-                    \ do something."
+                    \ snapshots are possibly damaged, otherwise absent. Stalled: a\
+                    \ user must do something."
                   items:
                     properties:
                       lastTransitionTime:
@@ -539,7 +539,7 @@ spec:
                       type: string
                     readSnapshot:
                       description: The newest snapshot from which such indices were
-                        restored. Older ones stay in doubt.
+                        restored. Older ones stay possibly damaged.
                       type: string
                     readSnapshotAt:
                       description: When that snapshot began (RFC 3339).
@@ -556,9 +556,9 @@ spec:
                         3339). Reading an older one proves nothing.
                       type: string
                     unreadableMark:
-                      description: "Which copy of a doubt in the cluster cannot be\
-                        \ read, and what to do. All snapshots are in doubt while it\
-                        \ exists."
+                      description: "Which record of damage in the cluster cannot be\
+                        \ read, and what to do. All snapshots are possibly damaged\
+                        \ while it exists."
                       type: string
                     uuid:
                       description: "UUID in the storage location, if it is known."
@@ -636,7 +636,7 @@ spec:
                       type: string
                     readSnapshot:
                       description: The newest snapshot from which such indices were
-                        restored. Older ones stay in doubt.
+                        restored. Older ones stay possibly damaged.
                       type: string
                     readSnapshotAt:
                       description: When that snapshot began (RFC 3339).
@@ -653,9 +653,9 @@ spec:
                         3339). Reading an older one proves nothing.
                       type: string
                     unreadableMark:
-                      description: "Which copy of a doubt in the cluster cannot be\
-                        \ read, and what to do. All snapshots are in doubt while it\
-                        \ exists."
+                      description: "Which record of damage in the cluster cannot be\
+                        \ read, and what to do. All snapshots are possibly damaged\
+                        \ while it exists."
                       type: string
                     uuid:
                       description: "UUID in the storage location, if it is known."

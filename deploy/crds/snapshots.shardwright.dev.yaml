@@ -181,7 +181,7 @@ spec:
                     \ Expired: the retention of the SnapshotSchedule deletes the snapshot\
                     \ from the repository, and then this resource; the status of the\
                     \ schedule says what that waits for. Trusted: False while it is\
-                    \ in doubt, otherwise absent."
+                    \ possibly damaged, otherwise absent."
                   items:
                     properties:
                       lastTransitionTime:

@@ -37,7 +37,8 @@ public record Doubt(
                 "Identifies spec.indices of the snapshots with an error. Absent if it is not known, or differs.")
         String selection,
 
-        @JsonPropertyDescription("The newest snapshot from which such indices were restored. Older ones stay in doubt.")
+        @JsonPropertyDescription(
+                "The newest snapshot from which such indices were restored. Older ones stay possibly damaged.")
         String readSnapshot,
 
         @JsonPropertyDescription("When that snapshot began (RFC 3339).")
@@ -50,7 +51,7 @@ public record Doubt(
         String uuid,
 
         @JsonPropertyDescription(
-                "Which copy of a doubt in the cluster cannot be read, and what to do. All snapshots are in doubt while it exists.")
+                "Which record of damage in the cluster cannot be read, and what to do. All snapshots are possibly damaged while it exists.")
         String unreadableMark) {
 
     public Doubt {

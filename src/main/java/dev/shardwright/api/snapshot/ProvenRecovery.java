@@ -8,7 +8,7 @@ import java.util.List;
 /** A drill that has done what spec.restoreFrom would do after a loss. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ProvenRecovery(
-        @JsonPropertyDescription("Name of the Restore of the drill.")
+        @JsonPropertyDescription("Name of the Restore that made this test.")
         String name,
 
         @JsonPropertyDescription("When the temporary cluster began to serve clients (RFC 3339).")
@@ -20,7 +20,7 @@ public record ProvenRecovery(
         @JsonPropertyDescription("The same time in seconds.")
         Long seconds,
 
-        @JsonPropertyDescription("The features of the snapshot that the drill did not restore.")
+        @JsonPropertyDescription("The features of the snapshot that the test did not restore.")
         List<String> leftOutFeatures,
 
         @JsonPropertyDescription("The result, with the indices and settings that were left out.")

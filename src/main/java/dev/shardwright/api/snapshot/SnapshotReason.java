@@ -107,7 +107,7 @@ public enum SnapshotReason implements Reason {
             Repository,
             "False",
             "another resource, or another cluster, writes to the same storage location",
-            "make the repository read-only on all clusters except one. If the other cluster is lost, restore its data, then [confirm the succession](disaster-recovery.md#in-another-place)"),
+            "make the repository read-only on all clusters except one. If the other cluster is lost, restore its data, then [confirm the new writer](disaster-recovery.md#in-another-place)"),
     MissingPlugin(
             AtOnce,
             Repository,
@@ -398,7 +398,7 @@ public enum SnapshotReason implements Reason {
             row(
                     Restore,
                     "False",
-                    "the snapshot is in doubt, so `_latest` does not choose it, and it overwrites no index",
+                    "the snapshot is possibly damaged, so `_latest` does not choose it, and it overwrites no index",
                     "name the snapshot, and restore it under other names")),
     ReadFailed(
             Later,

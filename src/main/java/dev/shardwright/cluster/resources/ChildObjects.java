@@ -73,7 +73,7 @@ public final class ChildObjects {
                     NetworkPolicy.class,
                     Names.networkPolicy(CLUSTER),
                     "Only nodes of this cluster reach its transport port. Absent if `networkPolicy.disabled` is true."
-                            + " That of [a drill](security.md#the-temporary-cluster-of-a-drill) is stricter",
+                            + " That of [a test restore](security.md#the-temporary-cluster-of-a-test-restore) is stricter",
                     spec -> !spec.networkPolicy().disabled(),
                     NodeNetworkPolicy::of),
             planned(
