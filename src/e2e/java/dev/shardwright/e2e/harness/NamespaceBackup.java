@@ -19,8 +19,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -91,21 +89,20 @@ public final class NamespaceBackup {
 
     /** Deletes the namespace, and restores it. The volumes keep all that was written until then. */
     public void putBackWithVolumes() {
-        List<String> volumes =
-                claims().map(claim -> claim.at("/spec/volumeName").asText()).toList();
-        volumes.forEach(volume -> patchVolume(volume, "{\"persistentVolumeReclaimPolicy\": \"Retain\"}"));
+        KeptVolumes volumes = new KeptVolumes(
+                client,
+                claims().map(claim -> claim.at("/spec/volumeName").asText()).toList());
         namespace.recreate();
-        for (String volume : volumes) {
-            // The volume stays reserved for a claim of the same name.
-            patchVolume(volume, "{\"claimRef\": {\"uid\": null, \"resourceVersion\": null}}");
+        volumes.free();
+        for (String volume : volumes.names()) {
             Waiting.until("volume " + volume + " available", Duration.ofMinutes(1), () -> "", () -> "Available"
                     .equals(client.persistentVolumes()
                             .withName(volume)
                             .require()
                             .getStatus()
                             .getPhase()));
-            patchVolume(volume, "{\"persistentVolumeReclaimPolicy\": \"Delete\"}");
         }
+        volumes.deleteWithClaims();
         objects.forEach(this::create);
     }
 
@@ -132,12 +129,6 @@ public final class NamespaceBackup {
 
     private Stream<ObjectNode> claims() {
         return objects.stream().filter(object -> is(PersistentVolumeClaim.class, object));
-    }
-
-    private void patchVolume(String volume, String spec) {
-        client.persistentVolumes()
-                .withName(volume)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}");
     }
 
     /** Like Velero, it skips an object that Kubernetes or the operator has already created. */

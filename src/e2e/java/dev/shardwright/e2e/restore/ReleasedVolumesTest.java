@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.KeptVolumes;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.manual.ManualPage;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,10 +28,10 @@ class ReleasedVolumesTest {
     void claimedAsInTheManual(TestNamespaces namespaces, Operator operator) throws IOException {
         Shop shop = withWritesAfterSnapshot(namespaces, operator, 3);
         String uuid = shop.cluster().uuid();
-        List<String> volumes = deleteNamespace(shop);
+        KeptVolumes volumes = deleteNamespace(shop);
 
         ManualPage page = ManualPage.read("docs/volumes.md").with("cluster: search", "cluster: " + Shop.NAME);
-        for (String volume : volumes) {
+        for (String volume : volumes.names()) {
             page.with("volume=pvc-1234", "volume=" + volume).run("claimRef", shop.namespace());
         }
         applyAgain(shop, volumes);
@@ -51,9 +49,9 @@ class ReleasedVolumesTest {
     void takenForEmptyOnes(TestNamespaces namespaces, Operator operator) {
         Shop shop = withWritesAfterSnapshot(namespaces, operator, 1);
         String uuid = shop.cluster().uuid();
-        List<String> volumes = deleteNamespace(shop);
+        KeptVolumes volumes = deleteNamespace(shop);
 
-        patch(shop, volumes, "{\"claimRef\": {\"uid\": null, \"resourceVersion\": null}}");
+        volumes.free();
         applyAgain(shop, volumes);
 
         // The volume still has the registration of the repository. The message advises to remove it.
@@ -80,32 +78,20 @@ class ReleasedVolumesTest {
         return shop;
     }
 
-    /** Returns the names of the released volumes. */
-    private static List<String> deleteNamespace(Shop shop) {
-        List<String> volumes = shop.cluster().claims().stream()
-                .map(claim -> claim.getSpec().getVolumeName())
-                .toList();
-        patch(shop, volumes, "{\"persistentVolumeReclaimPolicy\": \"Retain\"}");
+    private static KeptVolumes deleteNamespace(Shop shop) {
+        KeptVolumes volumes = KeptVolumes.of(shop.cluster());
         shop.namespace().recreate();
         return volumes;
     }
 
     /** When the volumes are bound, they get the policy that deletes them with the test's namespace. */
-    private static void applyAgain(Shop shop, List<String> volumes) {
+    private static void applyAgain(Shop shop, KeptVolumes volumes) {
         shop.namespace().apply(shop.gitWithRareSchedule());
         shop.await("claims of the released volumes", () -> shop.cluster().claims().stream()
                 .filter(claim -> "Bound".equals(claim.getStatus().getPhase()))
                 .map(claim -> claim.getSpec().getVolumeName())
                 .toList()
-                .containsAll(volumes));
-        patch(shop, volumes, "{\"persistentVolumeReclaimPolicy\": \"Delete\"}");
-    }
-
-    private static void patch(Shop shop, List<String> volumes, String spec) {
-        volumes.forEach(volume -> shop.namespace()
-                .client()
-                .persistentVolumes()
-                .withName(volume)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec + "}"));
+                .containsAll(volumes.names()));
+        volumes.deleteWithClaims();
     }
 }
