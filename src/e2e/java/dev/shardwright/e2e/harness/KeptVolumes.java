@@ -34,8 +34,8 @@ public final class KeptVolumes {
         patch("{\"claimRef\": {\"uid\": null, \"resourceVersion\": null}}");
     }
 
-    /** Call it only when no volume is released, because such a one is deleted at once. */
-    public void deleteWithClaims() {
+    /** Gives the volumes the policy Delete. Call it only when none is released, because such a one goes at once. */
+    public void stopKeeping() {
         patch("{\"persistentVolumeReclaimPolicy\": \"Delete\"}");
     }
 

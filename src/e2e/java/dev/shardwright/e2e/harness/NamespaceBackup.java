@@ -102,7 +102,7 @@ public final class NamespaceBackup {
                             .getStatus()
                             .getPhase()));
         }
-        volumes.deleteWithClaims();
+        volumes.stopKeeping();
         objects.forEach(this::create);
     }
 

@@ -92,6 +92,6 @@ class ReleasedVolumesTest {
                 .map(claim -> claim.getSpec().getVolumeName())
                 .toList()
                 .containsAll(volumes.names()));
-        volumes.deleteWithClaims();
+        volumes.stopKeeping();
     }
 }

@@ -152,7 +152,7 @@ class LogStackTest {
     }
 
     @Test
-    void withBackupsTheClusterComesBackAfterALoss() throws IOException {
+    void backupsGiveTheClusterRestoreFrom() throws IOException {
         add("backups");
         assertThat(apply()).contains("snapshotrepository.shardwright.dev/backups serverside-applied");
         assertThat(get("elasticcluster/logs", "{.spec.restoreFrom.repositoryRef.name}"))
