@@ -43,6 +43,15 @@ class StoredRestoreFormatsTest {
     }
 
     @Test
+    void indicesThatAreReplaced() {
+        Replacement stored =
+                StoredSamples.read("restore.coverage.replace", Coverage.class).replacement();
+
+        assertWritten("replace.temporary", stored.temporaryName("orders"));
+        assertWritten("replace.copy", stored.copyName(stored.indices().get("orders")));
+    }
+
+    @Test
     void compressedRecord() {
         assertThat(inStatus("restore.record.compressed"))
                 .isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));
