@@ -10,7 +10,7 @@ done
 
 step() { say "$@"; }
 
-# cluster_up newest|each-major [IMAGE]: also sets ELASTICSEARCH_VERSIONS, see choose_elasticsearch. IMAGE is for the local Kubernetes.
+# cluster_up newest|each-major|none [IMAGE]: also sets ELASTICSEARCH_VERSIONS, see choose_elasticsearch. IMAGE is for the local Kubernetes.
 cluster_up() {
   local version
   case $CLUSTER in
@@ -18,6 +18,7 @@ cluster_up() {
       # Builds the Elasticsearch images with their official names. They are built once and cached.
       choose_elasticsearch "$1" "${2:-elasticsearch}"
       # The cache also has the versions that single tests load themselves. Each would cost time and disk on all nodes.
+      [ "$1" != none ] || PRELOAD=pause
       export PRELOAD="${PRELOAD:-pause elasticsearch-${ELASTICSEARCH_VERSIONS// / elasticsearch-}}"
       step "starting the local Kubernetes (dev/cluster up)"
       "$DEV/cluster" up
@@ -43,6 +44,22 @@ cluster_up() {
       ;;
     *) die "CLUSTER=$CLUSTER: use local, kind or existing" ;;
   esac
+}
+
+# cluster_for_tests: starts Kubernetes with the images of Elasticsearch for end-to-end tests, and tells the tests their kind.
+cluster_for_tests() {
+  local archive=${E2E_ELASTICSEARCH_ARCHIVE:-} version
+  if [ -z "$archive" ]; then
+    cluster_up each-major
+    ! nodes_pull_images || export E2E_ELASTICSEARCH_IMAGE=official
+  else
+    version=$(version_in_archive "$archive")
+    cluster_up none
+    step "loading Elasticsearch $version from $archive"
+    if [ "$CLUSTER" = kind ]; then "$DEV/kind/cluster" load "$archive"; else "$DEV/cluster" load "$archive"; fi
+    export ELASTICSEARCH_VERSIONS=$version E2E_ELASTICSEARCH_IMAGE=modules
+  fi
+  require_elasticsearch_8
 }
 
 require_elasticsearch_8() {

@@ -18,7 +18,7 @@ class GuaranteeLevelTest {
     private static final Pattern CLASS_ON_PODS = Pattern.compile("\\(\\.\\./(src/e2e/java/[\\w/]+\\.java)\\)");
 
     /** Such a class, or such cases of it, would be skipped on the local Kubernetes. */
-    private static final Pattern CONDITION = Pattern.compile("(?m)^@(Enabled|Disabled)|OfficialImage\\.requireFor");
+    private static final Pattern CONDITION = Pattern.compile("(?m)^@(Enabled|Disabled)|@NeedsModules");
 
     private static List<String> level;
 

@@ -8,6 +8,7 @@ import dev.shardwright.e2e.harness.KibanaResource;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.TestPlugin;
 import dev.shardwright.e2e.harness.run.Disturbance;
+import dev.shardwright.e2e.harness.versions.NeedsModules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +38,33 @@ class RunSettingsTest {
                 .contains(
                         "| passed | Cases | images() |",
                         "| skipped | Cases | plugin() | needs a slow node, which only the test plugin has |",
+                        "| passed | Cases | ilm() |",
+                        "| passed | Cases | machineLearning() |",
                         "| passed | Cases | hosts() |",
                         "| passed | Cases | both() |");
+    }
+
+    @Test
+    void withTestImagesTestsOfElasticsModulesAreSkipped() throws Exception {
+        runner.set("E2E_ELASTICSEARCH_IMAGE", "");
+
+        assertThat(results())
+                .contains(
+                        "| skipped | Cases | ilm() | needs Elastic's x-pack-ilm, which the image of this run lacks |",
+                        "| passed | Cases | plugin() |");
+    }
+
+    @Test
+    void withAReadyMadeImageItsModulesDecide() throws Exception {
+        runner.set("E2E_ELASTICSEARCH_IMAGE", "modules").set("ELASTICSEARCH_VERSIONS", "8.15.1");
+        runner.program("kubectl", "[ $2 != logs ] || printf 'x-pack-core\\nx-pack-ilm\\n'");
+
+        assertThat(results())
+                .contains(
+                        "| passed | Cases | ilm() |",
+                        "| skipped | Cases | machineLearning() | needs Elastic's x-pack-ml, which the image",
+                        "| skipped | Cases | images() | needs another version than that of the ready-made image |",
+                        "| skipped | Cases | plugin() |");
     }
 
     @Test
@@ -90,6 +116,14 @@ class RunSettingsTest {
         void plugin() {
             TestPlugin.requireFor("a slow node");
         }
+
+        @Test
+        @NeedsModules("x-pack-ilm")
+        void ilm() {}
+
+        @Test
+        @NeedsModules({"x-pack-ilm", "x-pack-ml"})
+        void machineLearning() {}
 
         @Test
         @Disturbs(Disturbance.HOSTS)

@@ -22,6 +22,7 @@ public final class ScriptRunner {
             "PRELOAD",
             "WITHOUT",
             "ELASTICSEARCH_VERSIONS",
+            "E2E_ELASTICSEARCH_ARCHIVE",
             "MAKEFLAGS",
             "MAKELEVEL");
 

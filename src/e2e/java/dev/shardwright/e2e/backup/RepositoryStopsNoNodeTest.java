@@ -17,7 +17,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.external.TokenService;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.NeedsModules;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -88,8 +88,8 @@ class RepositoryStopsNoNodeTest {
 
     @Test
     @DisplayName("No repository stops a node: it restarts after the Azure repository of its settings was deleted")
+    @NeedsModules("repository-azure")
     void azureRepositoryDeleted(TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("the module repository-azure");
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("azure-deleted");
         Cluster cluster = namespace.apply(ClusterManifest.load("single")).awaitGreen();

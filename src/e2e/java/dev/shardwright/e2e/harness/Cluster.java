@@ -113,7 +113,7 @@ public final class Cluster {
 
     /** Lets the witness check the status. Call it after a wait of your own for a green status. */
     public Cluster checkClaims() {
-        TestPlugin.refuseInOfficialRun(namespace, this::pods);
+        TestPlugin.refuseBesideRealModules(namespace, this::pods);
         Claims.check(namespace, ElasticCluster.class, name);
         return this;
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.e2e.harness.observe.NodeMemory;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,7 +92,7 @@ public final class ClusterManifest {
      * two data streams at any time, and 7.17 downloads the geoip databases without a pipeline that needs them.
      */
     public ClusterManifest withoutOwnIndices() {
-        if (!OfficialImage.IN_USE) {
+        if (!ElasticsearchImage.hasRealModules()) {
             return this;
         }
         ClusterManifest quiet = put("/config/cluster.deprecation_indexing.enabled", "false")

@@ -1,7 +1,9 @@
 package dev.shardwright.e2e.harness;
 
+import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILABLE;
+
 import dev.shardwright.e2e.harness.run.Disturbance;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -119,14 +121,20 @@ public final class LocalKubernetes {
      * with the official images, and on any other Kubernetes, the nodes pull the official one.
      */
     public static void provide(String... image) {
-        if (isTarget() && !OfficialImage.IN_USE) {
+        if (isTarget() && !ElasticsearchImage.isOfficial()) {
             load(image);
         }
     }
 
     /** Provides a version of Elasticsearch beside those of the run. Skips the test if it cannot be downloaded. */
     public static void provideElasticsearch(String version) {
-        provide("elasticsearch", version, "--optional");
+        if (ElasticsearchImage.IN_USE == ElasticsearchImage.MODULES) {
+            // A test image must not replace the ready-made one, or run in its place.
+            Assumptions.assumeTrue(
+                    version.equals(AVAILABLE.newest()), "needs another version than that of the ready-made image");
+        } else {
+            provide("elasticsearch", version, "--optional");
+        }
     }
 
     /** Builds an image of dev/images if necessary, and loads it onto the nodes that do not have it. */

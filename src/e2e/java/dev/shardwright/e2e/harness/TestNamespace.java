@@ -11,7 +11,7 @@ import dev.shardwright.e2e.harness.external.InstanceMetadata;
 import dev.shardwright.e2e.harness.observe.ObjectReach;
 import dev.shardwright.e2e.harness.run.ClassRun;
 import dev.shardwright.e2e.harness.run.TestRun;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -195,7 +195,7 @@ public final class TestNamespace implements AutoCloseable {
     }
 
     private static HasMetadata forImage(HasMetadata item) {
-        if (!OfficialImage.IN_USE || !"ElasticCluster".equals(item.getKind())) {
+        if (!ElasticsearchImage.hasRealModules() || !"ElasticCluster".equals(item.getKind())) {
             return item;
         }
         JsonNode cluster = Serialization.unmarshal(Serialization.asJson(item), JsonNode.class);

@@ -1,7 +1,7 @@
 package dev.shardwright.e2e.harness;
 
 import dev.shardwright.base.kubernetes.Names;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 
-/** Our plugins in the images of dev/images. A run with the official images has none of them. */
+/** Our plugins in the images of dev/images. A run with Elastic's modules has none of them. */
 public final class TestPlugin {
     /** The routes that no real module has begin with this. */
     public static final String ROUTES = "/_test/";
@@ -23,14 +23,15 @@ public final class TestPlugin {
 
     private TestPlugin() {}
 
-    /** Skips the test in a run with the official images. */
+    /** Skips the test in a run with Elastic's modules. */
     public static void requireFor(String what) {
-        Assumptions.assumeFalse(OfficialImage.IN_USE, "needs " + what + ", which only the test plugin has");
+        Assumptions.assumeFalse(
+                ElasticsearchImage.hasRealModules(), "needs " + what + ", which only the test plugin has");
     }
 
-    /** In a run with the official images, fails if a ready node has one of our plugins. Asks once for each image. */
-    public static void refuseInOfficialRun(TestNamespace namespace, Supplier<List<Pod>> nodes) {
-        if (!OfficialImage.IN_USE) {
+    /** In a run with Elastic's modules, fails if a ready node has one of our plugins. Asks once for each image. */
+    public static void refuseBesideRealModules(TestNamespace namespace, Supplier<List<Pod>> nodes) {
+        if (!ElasticsearchImage.hasRealModules()) {
             return;
         }
         for (Pod pod : nodes.get()) {
@@ -55,12 +56,11 @@ public final class TestPlugin {
                 Names.CONTAINER,
                 "ls /usr/share/elasticsearch/plugins");
         if (plugins.contains(PREFIX)) {
-            throw new AssertionError(
-                    "%s is not the official image: %s has the plugins %s. Remove this image from the hosts"
-                            .formatted(
-                                    container.getImage(),
-                                    Pods.name(pod),
-                                    plugins.lines().toList()));
+            throw new AssertionError("%s is a test image: %s has the plugins %s. Remove this image from the hosts"
+                    .formatted(
+                            container.getImage(),
+                            Pods.name(pod),
+                            plugins.lines().toList()));
         }
         CHECKED.add(container.getImageID());
     }

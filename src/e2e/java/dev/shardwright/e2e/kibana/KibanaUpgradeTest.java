@@ -16,7 +16,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.NeedsModules;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -88,8 +88,8 @@ class KibanaUpgradeTest {
 
     @Test
     @DisplayName("an upgrade that has migrated the saved objects is undone with its Snapshot, as the manual says")
+    @NeedsModules("kibana")
     void goesBack(TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("the feature kibana");
         String newest = AVAILABLE.newest();
         String earlier = newest.replaceFirst("[0-9]+$", "0");
         operator.awaitReady();

@@ -15,7 +15,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.IndexSeries;
 import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.NeedsModules;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -95,8 +95,8 @@ class PreparedTargetTest {
 
     @Test
     @DisplayName("migration: ILM rolls the copy over after the switch, and not before")
+    @NeedsModules("x-pack-ilm")
     void policiesStartAfterTheSwitch(TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("ILM");
         startClusters(namespaces, operator);
         from.send("POST", "/_ilm/stop", null);
         to.send("PUT", "/_cluster/settings", "{\"persistent\": {\"indices.lifecycle.poll_interval\": \"1s\"}}");

@@ -8,8 +8,9 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.observe.NodeMemory;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.time.Duration;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class PodTemplateAppliedTest {
     private static final String HOME = "/usr/share/elasticsearch";
     /** The test image has its plugin already. The official image downloads the other. */
-    private static final String INSTALLED_PLUGIN = OfficialImage.IN_USE ? "analysis-icu" : "shardwright-test-s3";
+    private static final String INSTALLED_PLUGIN =
+            ElasticsearchImage.isOfficial() ? "analysis-icu" : "shardwright-test-s3";
 
     private static final ClusterManifest FROM_OTHER_OPERATOR = ClusterManifest.load("single")
             .with(c -> c.pool("node").remove("resources"))
@@ -41,6 +43,8 @@ class PodTemplateAppliedTest {
     @Test
     @DisplayName("unknown plugin: the status names it; corrected: a green node with the plugins of the image")
     void manifestFromOtherOperator(TestNamespaces namespaces) {
+        Assumptions.assumeFalse(
+                ElasticsearchImage.IN_USE == ElasticsearchImage.MODULES, "needs an image with a plugin, or a download");
         TestNamespace namespace = namespaces.open("template");
         Cluster cluster =
                 namespace.apply(FROM_OTHER_OPERATOR.put("/plugins", "[" + INSTALLED_PLUGIN + ", no-such-plugin]"));

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.e2e.harness.Template;
 import dev.shardwright.e2e.harness.clients.NodeClient;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +45,13 @@ public final class Past {
         add(node, "data", sort -> sort.path("steady").asBoolean());
     }
 
-    /** The official images lack the routes of the test plugin. */
+    /** Images with Elastic's modules lack the routes of the test plugin. */
     void add(NodeClient node, String group) {
         add(
                 node,
                 group,
-                sort -> !OfficialImage.IN_USE || !sort.path("requests").asText().contains(" /_test/"));
+                sort -> !ElasticsearchImage.hasRealModules()
+                        || !sort.path("requests").asText().contains(" /_test/"));
     }
 
     private void add(NodeClient node, String group, Predicate<JsonNode> isAllowed) {

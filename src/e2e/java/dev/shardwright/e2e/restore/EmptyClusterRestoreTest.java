@@ -22,7 +22,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
 import dev.shardwright.e2e.harness.run.ClusterInUse;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.NeedsModules;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -82,8 +82,8 @@ class EmptyClusterRestoreTest {
     @ParameterizedTest(
             name = "Restore into an empty cluster: Fleet and machine learning, with the Snapshot resource: {0}")
     @ValueSource(booleans = {true, false})
+    @NeedsModules({"x-pack-fleet", "x-pack-ml"})
     void whatFeaturesAdd(boolean withResource, TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("Fleet and machine learning");
         startClusters(namespaces, operator);
         from.send("POST", "/_license/start_trial?acknowledge=true", null);
         to.send("POST", "/_license/start_trial?acknowledge=true", null);
@@ -106,8 +106,8 @@ class EmptyClusterRestoreTest {
 
     @Test
     @DisplayName("Restore into an empty cluster: the retention of a data stream is disabled")
+    @NeedsModules("data-streams")
     void retention(TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("the lifecycle of data streams");
         startClusters(namespaces, operator);
         ClusterInUse.fillWithStreams(old);
         from.send("POST", "/" + STREAM + "/_rollover", null);
@@ -126,8 +126,8 @@ class EmptyClusterRestoreTest {
     @Test
     @DisplayName(
             "Restore into an empty cluster: the repository of a mounted index is missing, and the index is skipped")
+    @NeedsModules("searchable-snapshots")
     void mountedIndex(TestNamespaces namespaces, Operator operator) {
-        OfficialImage.requireFor("searchable snapshots");
         startClusters(namespaces, operator);
         from.send("POST", "/_license/start_trial?acknowledge=true", null);
         to.send("POST", "/_license/start_trial?acknowledge=true", null);

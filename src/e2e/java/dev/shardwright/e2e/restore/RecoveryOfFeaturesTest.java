@@ -9,7 +9,7 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.S3Server;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,7 @@ class RecoveryOfFeaturesTest {
             softly.assertThat(result).doesNotContain("Not restored", "Left out");
             softly.assertThatCode(this::assertEnriches).doesNotThrowAnyException();
             // Only Kibana can write to its streams on the official image.
-            if (!OfficialImage.IN_USE) {
+            if (!ElasticsearchImage.hasRealModules()) {
                 softly.assertThat(elastic().get(STREAM).path("count").asInt()).isEqualTo(1);
             }
 
@@ -61,7 +61,7 @@ class RecoveryOfFeaturesTest {
             softly.assertThat(stalled()).doesNotContain("did not bring back");
         });
         assertEnriches();
-        if (!OfficialImage.IN_USE) {
+        if (!ElasticsearchImage.hasRealModules()) {
             goesOnWithoutADamagedFeature();
         }
     }
@@ -79,7 +79,7 @@ class RecoveryOfFeaturesTest {
                 {"processors": [{"enrich": {"policy_name": "users", "field": "by", "target_field": "user"}}]}""");
         elastic.send("PUT", "/reviews", "{\"settings\": {\"default_pipeline\": \"add-user\"}}");
         assertEnriches();
-        if (!OfficialImage.IN_USE) {
+        if (!ElasticsearchImage.hasRealModules()) {
             elastic.send("POST", STREAM, null);
         }
     }

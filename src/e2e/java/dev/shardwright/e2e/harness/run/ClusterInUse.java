@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +33,9 @@ public final class ClusterInUse {
 
     /** The number of documents in each index. */
     public static final int DOCUMENTS = 5;
+
+    /** Only its downloader can create the index of the geoip databases, unless the test plugin does. */
+    public static final boolean HAS_GEOIP = ElasticsearchImage.IN_USE != ElasticsearchImage.MODULES;
 
     private static final String COPIES = "\"index.auto_expand_replicas\": \"0-1\"";
     private static final String TIMESTAMP = "\"mappings\": {\"properties\": {\"@timestamp\": {\"type\": \"date\"}}}";
@@ -77,7 +80,8 @@ public final class ClusterInUse {
     public void verify() {
         api.close(); // the change may have replaced the authority or the password
         JsonNode indices = indices();
-        assertThat(indices.fieldNames()).toIterable().contains(".geoip_databases", ".security-7", SHRUNK, LOCKED);
+        assertThat(indices.fieldNames()).toIterable().contains(".security-7", SHRUNK, LOCKED);
+        assertThat(indices.has(".geoip_databases")).as("the geoip databases").isEqualTo(HAS_GEOIP);
         assertThat(api.count(STREAM)).as("documents of the data stream").isEqualTo(2 * DOCUMENTS);
         assertThat(api.count("past")).as("documents of the hidden index").isEqualTo(DOCUMENTS);
         // The official image adds documents of its own to these.
@@ -98,9 +102,9 @@ public final class ClusterInUse {
 
     private void systemIndices() {
         api.send("PUT", "/_security/role/shop", "{\"cluster\": [\"monitor\"]}");
-        if (!OfficialImage.IN_USE) {
+        if (!ElasticsearchImage.hasRealModules()) {
             api.send("PUT", "/_test/geoip", null);
-        } else {
+        } else if (ElasticsearchImage.isOfficial()) {
             // The official image downloads its databases into this index.
             api.send("PUT", "/_ingest/pipeline/places", "{\"processors\": [{\"geoip\": {\"field\": \"ip\"}}]}");
             Waiting.until("the geoip databases", SOON, () -> "the nodes must reach geoip.elastic.co", () -> indices()

@@ -72,7 +72,7 @@ public final class SourceCluster implements AutoCloseable {
         cluster.owner.installCluster();
         cluster.login = cluster.currentLogin();
         cluster.awaitGreen(nodes);
-        TestPlugin.refuseInOfficialRun(namespace, cluster::pods);
+        TestPlugin.refuseBesideRealModules(namespace, cluster::pods);
         cluster.volumes = cluster.claims().stream()
                 .map(claim -> claim.getSpec().getVolumeName())
                 .toList();

@@ -9,7 +9,7 @@ import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.base.certificates.LeafRequest;
 import dev.shardwright.cluster.security.realm.PasswordHash;
 import dev.shardwright.e2e.harness.observe.NodeMemory;
-import dev.shardwright.e2e.harness.versions.OfficialImage;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -37,7 +37,7 @@ final class SourceValues {
         values.put("VERSION", AVAILABLE.newest());
         values.put("MAJOR", AVAILABLE.newest().substring(0, AVAILABLE.newest().indexOf('.')));
         values.put("MEMORY", NodeMemory.LIMIT);
-        values.put("HEAP", OfficialImage.IN_USE ? "512m" : "400m");
+        values.put("HEAP", ElasticsearchImage.hasRealModules() ? "512m" : "400m");
         values.put("NODES", String.valueOf(nodes));
         values.put("REPLICAS", String.valueOf(replicas));
         values.put("MIN_AVAILABLE", String.valueOf(nodes - 1));
