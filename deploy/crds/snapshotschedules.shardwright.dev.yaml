@@ -106,12 +106,12 @@ spec:
                       type: string
                     scratchIndices:
                       description: "Restores into the cluster that took the snapshot,\
-                        \ under other names. The restored indices are deleted afterwards."
+                        \ as hidden indices with other names. They are deleted afterwards."
                       properties:
                         prefix:
                           default: drill-
                           description: Tells the copies of several schedules in one
-                            cluster apart. Their names begin with shardwright-drill-
+                            cluster apart. Their names begin with .shardwright.drill.
                             and a digest of this text. Default drill-.
                           maxLength: 50
                           minLength: 3

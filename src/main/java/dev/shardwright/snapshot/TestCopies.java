@@ -2,8 +2,8 @@ package dev.shardwright.snapshot;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
-import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.kubernetes.Digest;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,19 +22,27 @@ public final class TestCopies {
 
     /** Whether a Restore names its indices as a proof does. That alone never allows their deletion. */
     public static boolean haveNamesOfProof(Restore restore) {
-        return isRenamed(restore) && restore.getSpec().rename().replacement().startsWith(NoUserData.PROOF);
+        return isRenamed(restore)
+                && CopyName.PROOF.isOf(restore.getSpec().rename().replacement());
+    }
+
+    /** A restored data stream cannot be hidden, so a drill restores its indices without it. */
+    public static boolean dissolveStreams(RestoreSpec spec) {
+        return spec.rename() != null && spec.rename().replacement().startsWith(CopyName.DRILL.prefix());
     }
 
     /** The beginning of the names of a drill's copies. It has no text of a user, because a role could match that. */
     public static String ofDrill(String prefix) {
-        return NoUserData.DRILL + Digest.shortOf(prefix) + "-";
+        return CopyName.DRILL.prefix() + Digest.shortOf(prefix) + ".";
     }
 
     /** The index patterns of a user, with exclusions for the copies that drills and proofs make. */
     public static Expressions excludedFrom(List<String> indices) {
         return new Expressions(Stream.concat(
                         indices.isEmpty() ? Stream.of("*") : indices.stream(),
-                        Stream.of("-" + NoUserData.PROOF + "*", "-" + NoUserData.DRILL + "*"))
+                        Stream.of(CopyName.PROOF, CopyName.DRILL)
+                                .flatMap(CopyName::prefixes)
+                                .map(prefix -> "-" + prefix + "*"))
                 .toList());
     }
 

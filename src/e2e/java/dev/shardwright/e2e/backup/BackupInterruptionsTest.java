@@ -106,7 +106,7 @@ class BackupInterruptionsTest {
         backups.schedule("drill: {schedule: '* * * * *', scratchIndices: {}}");
         backups.run();
         backups.await("a drill", () -> backups.indices().stream()
-                .anyMatch(index -> index.matches("shardwright-drill-.*-logs")));
+                .anyMatch(index -> index.matches("[.]shardwright[.]drill[.].*[.]logs[.]copy")));
         backups.schedule("");
 
         backups.cluster().deletePod("single-node-0");

@@ -133,7 +133,7 @@ class ExternalClusterSnapshotTest {
 
         assertThat(resources.state(Restore.class, drill, "Succeeded"))
                 .contains("Verified: " + DOCUMENTS_PER_INDEX + " documents");
-        assertThat(offsite.api().get("/_cat/indices/shardwright-drill-*?format=json"))
+        assertThat(offsite.api().get("/_cat/indices/.shardwright.drill.*?expand_wildcards=all&format=json"))
                 .isEmpty();
     }
 

@@ -131,7 +131,7 @@ class ScheduleTest {
                 .as("the last failed drill")
                 .matches("|skipped: there is no successful snapshot");
         Waiting.until("no scratch index left", SOON, this::state, () -> api.get(
-                        "/_cat/indices/shardwright-drill-*?format=json")
+                        "/_cat/indices/.shardwright.drill.*?expand_wildcards=all&format=json")
                 .isEmpty());
     }
 

@@ -38,7 +38,7 @@ final class Backups {
     }
 
     static boolean isCopy(String index) {
-        return index.matches("(\\.ds-)?(drill-|shardwright-drill-|shardwright-proof-|copy).*");
+        return index.matches("(\\.ds-)?(drill-|\\.?shardwright[.-](drill|proof)[.-]|copy).*");
     }
 
     /** Adds an index for the lifecycle, and one that never changes: its files are in each later snapshot. */

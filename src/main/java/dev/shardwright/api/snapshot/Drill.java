@@ -37,8 +37,9 @@ public record Drill(
         List<String> indices,
 
         @Reported
-        @JsonPropertyDescription("Restores into the cluster that took the snapshot, under other names. The restored"
-                + " indices are deleted afterwards.")
+        @JsonPropertyDescription(
+                "Restores into the cluster that took the snapshot, as hidden indices with other names. They"
+                        + " are deleted afterwards.")
         ScratchIndices scratchIndices,
 
         @Reported
@@ -67,7 +68,7 @@ public record Drill(
                                     + " and _, and end with -")
             @JsonPropertyDescription(
                     "Tells the copies of several schedules in one cluster apart. Their names begin with"
-                            + " shardwright-drill- and a digest of this text. Default drill-.")
+                            + " .shardwright.drill. and a digest of this text. Default drill-.")
             String prefix) {
 
         public ScratchIndices {

@@ -8,7 +8,7 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
-import dev.shardwright.base.elasticsearch.selection.NoUserData;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Plural;
 import dev.shardwright.base.kubernetes.ShortList;
@@ -159,8 +159,8 @@ final class ConditionMessages {
 
     /** The name of a backing index has the prefix in its middle. */
     private static String ofCopy(String shard, ClusterCommands commands) {
-        boolean isOfDrill = shard.contains(NoUserData.DRILL);
-        return isOfDrill || shard.contains(NoUserData.PROOF)
+        boolean isOfDrill = CopyName.DRILL.prefixes().anyMatch(shard::contains);
+        return isOfDrill || CopyName.PROOF.prefixes().anyMatch(shard::contains)
                 ? "; this index is the copy of a " + (isOfDrill ? "drill" : "proof")
                         + ", whose Restore deletes it at its end: see " + commands.kubectl("get esrestore")
                 : "";

@@ -7,7 +7,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
-import dev.shardwright.base.elasticsearch.selection.NoUserData;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the Restore of one index proves. An IndexLifecycle has at most one such Restore, so there is at most one copy. */
 public record ProofRule(Restore restore) {
@@ -46,15 +47,17 @@ public record ProofRule(Restore restore) {
 
     public static Restore create(IndexLifecycle lifecycle, LifecycleStep deletion) {
         Restore restore = identity(lifecycle);
-        restore.setSpec(spec(restore, deletion));
+        restore.setSpec(spec(deletion, CopyName.PROOF.of(id(restore, deletion))));
         return restore;
     }
 
     /** The name of the copy depends on the UUID of the index, so the proof is for this index only. */
-    private static RestoreSpec spec(Restore restore, LifecycleStep deletion) {
-        String copy = NoUserData.PROOF
-                + Digest.shortOf(List.of(
-                        restore.getMetadata().getName(), deletion.index().uuid()));
+    private static String id(Restore restore, LifecycleStep deletion) {
+        return Digest.shortOf(
+                List.of(restore.getMetadata().getName(), deletion.index().uuid()));
+    }
+
+    private static RestoreSpec spec(LifecycleStep deletion, String copy) {
         return RestoreSpecBuilder.builder()
                 .snapshotRef(new SnapshotRef(
                         deletion.requiredSnapshot().orElseThrow().name()))
@@ -72,7 +75,8 @@ public record ProofRule(Restore restore) {
     /** Whether it restores exactly the index of this deletion, from its snapshot, and no failed read has outdated it. */
     public boolean isFor(LifecycleStep step) {
         return step.requiredSnapshot().isPresent()
-                && restore.getSpec().equals(spec(restore, step))
+                && Stream.of(CopyName.PROOF.of(id(restore, step)), CopyName.PROOF.earlierPrefix() + id(restore, step))
+                        .anyMatch(copy -> restore.getSpec().equals(spec(step, copy)))
                 && step.requiredSnapshot()
                         .get()
                         .failedRead()

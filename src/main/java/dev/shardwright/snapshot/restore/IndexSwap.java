@@ -152,7 +152,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     /** The swap gives each restored index an alias. When that index is gone too, the name and the copy show it. */
     private boolean isSwapped(Place place) {
         return place.restored() != null
-                ? place.restored().aliases().contains(replacement.label())
+                ? place.restored().aliases().contains(replacement.alias())
                 : place.named() != null
                         && !place.hasExisting()
                         && (place.copy() != null || replacement.hasBlocked(place.named()));
@@ -305,7 +305,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
             // With this alias, the request also cannot delete a later index of the same name if it arrives twice.
             aliases.add(new NewAlias(
                     restored,
-                    replacement.label(),
+                    replacement.alias(),
                     JsonNodeFactory.instance.objectNode().put("is_hidden", true)));
             List<SwapRule.Seen> seen = see(place.name(), replacement.copyName(place.recorded()), restored);
             Optional<String> objection =
@@ -391,7 +391,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     private List<NewAlias> aliases(String from, String to) {
         return cluster().require(api -> api.aliasOptions(from)).entrySet().stream()
-                .filter(alias -> !alias.getKey().equals(replacement.label()))
+                .filter(alias -> !alias.getKey().equals(replacement.alias()))
                 .map(alias -> new NewAlias(to, alias.getKey(), alias.getValue()))
                 .toList();
     }

@@ -269,13 +269,13 @@ class ScheduleApiServerTest extends OperatorTest {
         String name = drill();
         patiently().until(() -> get(Restore.class, name) != null);
         assertThat(get(Restore.class, name).getSpec().rename().replacement())
-                .isEqualTo(TestCopies.ofDrill("drill-") + "$1");
+                .isEqualTo(TestCopies.ofDrill("drill-") + "$1.copy");
 
         patiently().until(() -> name.equals(status().clearedDrill()));
         assertThat(search.restored()).containsOnlyKeys("drill-orders");
         assertThat(search.changes())
                 .filteredOn(c -> c.startsWith("DELETE"))
-                .containsExactly("DELETE /" + TestCopies.ofDrill("drill-") + "logs");
+                .containsExactly("DELETE /" + TestCopies.ofDrill("drill-") + "logs.copy");
         assertThat(status().lastProof().name()).isEqualTo(name);
     }
 

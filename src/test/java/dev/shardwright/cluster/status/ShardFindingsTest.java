@@ -54,6 +54,8 @@ class ShardFindingsTest extends ReconciledOverTime {
     @CsvSource({
         "shardwright-drill-1a-logs, the copy of a drill",
         ".ds-shardwright-drill-1a-logs-000001, the copy of a drill",
+        ".shardwright.drill.1a.logs.copy, the copy of a drill",
+        ".shardwright.proof.1a.copy, the copy of a proof",
         "shardwright-proof-1a, the copy of a proof",
         "logs, error; primary shards are missing"
     })

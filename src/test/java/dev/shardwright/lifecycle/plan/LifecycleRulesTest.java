@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.lifecycle.IndexAge;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
+import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -20,6 +22,7 @@ import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.lifecycle.plan.age.AgeRule;
 import dev.shardwright.lifecycle.plan.age.IndexFacts;
 import dev.shardwright.lifecycle.plan.age.WriteIndexRule;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.Counted;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -184,6 +187,24 @@ class LifecycleRulesTest {
                     RestoreStatus.class));
             assertThat(new ProofRule(proof).isFor(deletion)).isEqualTo(isAllowed);
         }
+    }
+
+    @Test
+    void aProofUnderTheNameOfAnEarlierReleaseGoesOn() {
+        IndexLifecycle lifecycle =
+                Serialization.unmarshal("metadata: {name: logs, namespace: ns, uid: u}", IndexLifecycle.class);
+        LifecycleStep deletion =
+                new LifecycleStep(LifecycleStep.Action.Delete, index("a"), LATER, Optional.of(requiredSnapshot(EXACT)));
+        Restore proof = ProofRule.create(lifecycle, deletion);
+        String copy = proof.getSpec().rename().replacement();
+        assertThat(copy).matches("[.]shardwright[.]proof[.][0-9a-f]{10}[.]copy");
+
+        proof.setSpec(RestoreSpecBuilder.builder(proof.getSpec())
+                .rename(new Rename("(.+)", copy.replaceAll(".*proof[.](.*)[.]copy", "shardwright-proof-$1")))
+                .build());
+
+        assertThat(new ProofRule(proof).isFor(deletion)).isTrue();
+        assertThat(TestCopies.areMadeBy(proof)).isTrue();
     }
 
     @Test

@@ -47,7 +47,7 @@ class ReplaceTest {
                 .contains(copy + " (1 document)", "kubectl shardwright es es POST '/_reindex?refresh' '{")
                 .contains("kubectl shardwright es es PUT /a/_settings '{\"index.lifecycle.name\":\"logs-30d\"}' -n ns")
                 .endsWith(": kubectl shardwright es es DELETE /" + copy + " -n ns")
-                .doesNotContain("shardwright-replace-");
+                .doesNotContain(".shardwright.replace.");
         assertThat(world.cluster.indices.get(copy).details().replicas()).isEqualTo(2);
     }
 
@@ -218,7 +218,7 @@ class ReplaceTest {
 
     /** In older versions, a clone needs as much room below the watermarks as its source, on the same node. */
     @ParameterizedTest
-    @ValueSource(strings = {"shardwright-replace-", "a"})
+    @ValueSource(strings = {".shardwright.replace.", "a"})
     void anIndexWithoutRoomForItsCloneIsNotSwapped(String beginning) {
         ReplaceWorld full = new ReplaceWorld(
                 new ReplaceWorld.Changeable() {

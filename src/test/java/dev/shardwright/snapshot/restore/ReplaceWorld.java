@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
@@ -96,7 +97,7 @@ final class ReplaceWorld extends RestoreWorld {
 
     List<FakeIndex> copies() {
         return cluster.indices.values().stream()
-                .filter(index -> index.name.startsWith(".shardwright-kept-"))
+                .filter(index -> CopyName.KEPT.isOf(index.name))
                 .toList();
     }
 
@@ -107,7 +108,8 @@ final class ReplaceWorld extends RestoreWorld {
                 .as(story)
                 .containsExactlyInAnyOrderElementsOf(copies().stream()
                         .map(copy -> new ReplacedIndex(
-                                copy.name.substring(copy.name.length() - 1), copy.name, (long) copy.documents.size()))
+                                copy.name.replaceAll(".*[.-]([ab])([.]copy)?$", "$1"), copy.name, (long)
+                                        copy.documents.size()))
                         .toList());
         assertThat(copies()).as(story).hasSize(2).allSatisfy(copy -> {
             assertThat(copy.hidden).isTrue();

@@ -7,20 +7,8 @@ import java.util.List;
 
 /** The indices and data streams that a backup of the whole cluster leaves out. All others may have data of users. */
 public final class NoUserData {
-    /** The beginning of the name of the copy that an IndexLifecycle restores before it deletes an index. */
-    public static final String PROOF = "shardwright-proof-";
-
-    /** The beginning of the names of the copies that a drill restores. */
-    public static final String DRILL = "shardwright-drill-";
-
     /** The beginning of the name of the index in which a Migration that copies documents keeps its progress. */
     public static final String MIGRATION = "shardwright-migration-";
-
-    /**
-     * The beginning of the copies that keep the documents of replaced indices. Backups have them. With the dot, they do not
-     * count as data of applications, so their deletion does not look like a loss, and no IndexLifecycle selects them.
-     */
-    public static final String KEPT = ".shardwright-kept-";
 
     private static final Expressions LOGS = new Expressions(List.of(
             "ilm-history-*",
@@ -39,7 +27,7 @@ public final class NoUserData {
     }
 
     static boolean hasNameOfCopy(String name) {
-        return name.startsWith(PROOF) || name.startsWith(DRILL) || name.startsWith(MIGRATION);
+        return CopyName.PROOF.isOf(name) || CopyName.DRILL.isOf(name) || name.startsWith(MIGRATION);
     }
 
     /** The drills of earlier releases used any prefix, so only the mark shows their copies. */

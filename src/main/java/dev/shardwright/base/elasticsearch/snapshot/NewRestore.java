@@ -48,7 +48,7 @@ public record NewRestore(
         this(indices, partial, renaming, aliases, globalState, featureStates, leftOut, Map.of());
     }
 
-    /** The same restore for a copy that is only counted: it needs its space once, and no block prevents its deletion. */
+    /** The same restore for a copy that is only counted: it is hidden, needs its space once, and no block prevents its deletion. */
     public NewRestore asTestCopy(String uid) {
         Stream<String> more = Stream.of("index.blocks.read*", "index.blocks.metadata");
         return new NewRestore(
@@ -60,7 +60,15 @@ public record NewRestore(
                 featureStates,
                 Stream.concat(leftOut.stream().filter(setting -> !setting.equals(COPY_OF)), more)
                         .toList(),
-                Map.of("index.number_of_replicas", "0", "index.auto_expand_replicas", "false", COPY_OF, uid));
+                Map.of(
+                        "index.hidden",
+                        "true",
+                        "index.number_of_replicas",
+                        "0",
+                        "index.auto_expand_replicas",
+                        "false",
+                        COPY_OF,
+                        uid));
     }
 
     /**

@@ -3,8 +3,8 @@ package dev.shardwright.snapshot.recovery.point;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
-import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -103,7 +103,7 @@ record UnsavedDataRule(
         SortedMap<String, Cause> causes = new TreeMap<>();
         for (String name : lacking) {
             // The user did not name the copy of a replaced index, and decides whether its documents are needed.
-            if (!notExcluded.contains(name) || name.startsWith(NoUserData.KEPT)) {
+            if (!notExcluded.contains(name) || CopyName.KEPT.isOf(name)) {
                 causes.put(name, Cause.EXCLUDED);
             } else {
                 causes.put(

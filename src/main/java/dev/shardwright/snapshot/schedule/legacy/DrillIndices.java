@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.workflow.WaitingException;
 import java.util.ArrayList;
@@ -160,7 +161,9 @@ public record DrillIndices(TargetCluster cluster, String repository, String snap
      * prefix is renamed.
      */
     private boolean isRenamed(String name, String original) {
-        return name.equals(prefix + original) || name.equals(marker(original) + prefix + bare(original));
+        return name.equals(prefix + original + CopyName.END)
+                || name.equals(prefix + original)
+                || name.equals(marker(original) + prefix + bare(original));
     }
 
     private static String marker(String name) {

@@ -14,6 +14,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRef;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.Verification;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Ownership;
@@ -114,6 +115,7 @@ public record DrillRun(Restore restore, Instant due) {
         return Optional.ofNullable(restore.getSpec().rename())
                 .filter(r -> r.pattern().equals(ALL))
                 .map(Rename::replacement)
+                .map(r -> r.replace(SAME + CopyName.END, SAME))
                 .filter(r -> r.endsWith(SAME))
                 .map(r -> r.substring(0, r.length() - SAME.length()))
                 .filter(prefix -> !prefix.isBlank());
@@ -204,7 +206,8 @@ public record DrillRun(Restore restore, Instant due) {
                                         ALL,
                                         TestCopies.ofDrill(
                                                         drill.scratchIndices().prefix())
-                                                + SAME))
+                                                + SAME
+                                                + CopyName.END))
                         : spec(Optional.of(RunName.temporary(name)), drill, snapshot, null));
         return restore;
     }

@@ -125,6 +125,8 @@ class SelectionTest {
                 index("ilm-history-mine", false, Optional.of(false)),
                 index(".ds-shardwright-drill-1-logs-2", true, Optional.of(false)),
                 copy("shardwright-proof-1"),
+                index(".shardwright.drill.1.logs.copy", true, Optional.of(false)),
+                index(".shardwright.proof.1.copy", true, Optional.of(false)),
                 copy("test-orders"),
                 copy(".ds-test-logs-1"));
         List<DataStreamInfo> streams = List.of(

@@ -66,7 +66,7 @@ class DrillRuleTest {
         assertThat(spec.snapshotRef().name()).isEqualTo(RUN);
         assertThat(spec.clusterRef()).isNull();
         assertThat(spec.rename().pattern()).isEqualTo("(.+)");
-        assertThat(spec.rename().replacement()).startsWith("shardwright-drill-");
+        assertThat(spec.rename().replacement()).startsWith(".shardwright.drill.");
         assertThat(spec.includeAliases()).isFalse();
         assertThat(spec.mountedIndices()).isEqualTo(RestoreSpec.MountedIndices.Skip);
         assertThat(spec.conflict()).isEqualTo(Conflict.Fail);
@@ -436,7 +436,7 @@ class DrillRuleTest {
     void noPartOfTheNameOfACopyIsChosenByTheSchedule(String prefix) {
         Scene scene = ready(SCRATCH.replace("scratchIndices: {}", "scratchIndices: {prefix: " + prefix + "}"));
         assertThat(created(Restore.class, scene.settled(DUE)).getSpec().rename().replacement())
-                .matches("shardwright-drill-[0-9a-f]{10}-[$]1");
+                .matches("[.]shardwright[.]drill[.][0-9a-f]{10}[.][$]1[.]copy");
     }
 
     @Test

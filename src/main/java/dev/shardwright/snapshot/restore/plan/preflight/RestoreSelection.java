@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.selection.Expressions;
 import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.HiddenData;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.record.CoverageBuilder;
 import dev.shardwright.snapshot.restore.plan.select.Features;
@@ -67,7 +68,10 @@ public final class RestoreSelection {
                 .filter(index -> !snapshot.featureIndices().contains(index))
                 .toList();
         snapshot.dataStreams().forEach(this::selectStream);
-        if (spec.mountedIndices() == RestoreSpec.MountedIndices.Skip) {
+        if (TestCopies.dissolveStreams(spec)) {
+            dissolved.addAll(streams);
+            streams.clear();
+        } else if (spec.mountedIndices() == RestoreSpec.MountedIndices.Skip) {
             indices.stream().filter(this::isMounted).forEach(index -> dissolved.addAll(members.streamsOf(index)));
             dissolved.retainAll(streams);
             streams.removeAll(dissolved);

@@ -1,7 +1,8 @@
 package dev.shardwright.snapshot.restore.plan.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.base.elasticsearch.selection.NoUserData;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Digest;
 import java.util.Collections;
@@ -15,8 +16,10 @@ import java.util.stream.Collectors;
  *
  * @param id the same for a Restore that comes back without its status
  * @param indices the existing indices, by the names of their successors in the snapshot
+ * @param concealed true if the names are those of {@link CopyName}; null if an earlier release has begun the work
  */
-public record Replacement(String id, Map<String, Existing> indices) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Replacement(String id, Map<String, Existing> indices, Boolean concealed) {
     /**
      * Has the ID on each index whose write block this Restore must lift. No node has this attribute, so the filter has
      * no effect.
@@ -34,6 +37,10 @@ public record Replacement(String id, Map<String, Existing> indices) {
         indices = Collections.unmodifiableMap(new TreeMap<>(indices));
     }
 
+    public Replacement(String id, Map<String, Existing> indices) {
+        this(id, indices, true);
+    }
+
     /** An index as it was before the restore. */
     public record Existing(String name, String uuid, boolean hidden) {
         public static Existing of(IndexDetails index) {
@@ -41,14 +48,19 @@ public record Replacement(String id, Map<String, Existing> indices) {
         }
     }
 
-    /** The name of the index template that reserves the names, and of the alias that shows that the swap is done. */
+    /** The name of the index template that reserves the names. */
     public String label() {
         return "shardwright-replace-" + id;
     }
 
+    /** The alias that shows that the swap is done. A role for it could read the restored indices. */
+    public String alias() {
+        return concealed == null ? label() : CopyName.REPLACE.of(id);
+    }
+
     /** Gives the indices of the snapshot their temporary names. */
     public NewRestore.Renaming renaming() {
-        return new NewRestore.Renaming(END_OF_NAME, label() + "-$1");
+        return new NewRestore.Renaming(END_OF_NAME, name(CopyName.REPLACE, id));
     }
 
     public String temporaryName(String source) {
@@ -57,7 +69,7 @@ public record Replacement(String id, Map<String, Existing> indices) {
 
     /** The name of a clone that is only tried. */
     public String trialName() {
-        return label() + ".trial";
+        return concealed == null ? label() + ".trial" : CopyName.REPLACE.of("trial", id);
     }
 
     /** The temporary name of each index, by its name in the snapshot. */
@@ -67,8 +79,11 @@ public record Replacement(String id, Map<String, Existing> indices) {
 
     /** The name of the copy that keeps the documents of an existing index. */
     public String copyName(Existing index) {
-        return index.name()
-                .replaceAll(END_OF_NAME, NoUserData.KEPT + Digest.shortOf(List.of(id, index.uuid())) + "-$1");
+        return index.name().replaceAll(END_OF_NAME, name(CopyName.KEPT, Digest.shortOf(List.of(id, index.uuid()))));
+    }
+
+    private String name(CopyName kind, String digest) {
+        return concealed == null ? kind.earlierPrefix() + digest + "-$1" : kind.of(digest, "$1");
     }
 
     public List<String> names() {

@@ -8,11 +8,13 @@ import dev.shardwright.api.snapshot.Mismatch;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.connection.directory.RecoveryState;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.RestoreResources;
 import dev.shardwright.snapshot.restore.plan.MismatchFile;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
+import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -49,6 +51,20 @@ class StoredRestoreFormatsTest {
 
         assertWritten("replace.temporary", stored.temporaryName("orders"));
         assertWritten("replace.copy", stored.copyName(stored.indices().get("orders")));
+    }
+
+    @Test
+    void indicesThatAreReplacedUnderConcealedNames() {
+        String text =
+                "{\"id\":\"a1b2c3d4e5\",\"indices\":{\"orders\":{\"name\":\"orders\",\"uuid\":\"u1\",\"hidden\":true}},\"concealed\":true}";
+        Replacement stored = PackedJson.unpack(text, Replacement.class).known().orElseThrow();
+
+        assertThat(PackedJson.pack(new Replacement(stored.id(), stored.indices())))
+                .isEqualTo(text);
+        assertThat(stored.temporaryName("orders")).isEqualTo(".shardwright.replace.a1b2c3d4e5.orders.copy");
+        assertThat(stored.alias()).isEqualTo(".shardwright.replace.a1b2c3d4e5.copy");
+        assertThat(stored.copyName(stored.indices().get("orders")))
+                .isEqualTo(".shardwright.kept.17c558424f.orders.copy");
     }
 
     @Test
@@ -106,7 +122,9 @@ class StoredRestoreFormatsTest {
 
     @Test
     void namesOfTheCopiesOfADrill() {
-        assertWritten("drill.prefix", TestCopies.ofDrill("drill-"));
+        assertThat(TestCopies.ofDrill("drill-")).isEqualTo(".shardwright.drill.17724874cf.");
+        assertThat(CopyName.DRILL.isOf(StoredSamples.text("drill.prefix") + "orders"))
+                .isTrue();
     }
 
     @Test
