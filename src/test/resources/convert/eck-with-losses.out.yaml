@@ -13,7 +13,6 @@ spec:
       - secretName: absent
   update:
     maxSurge: 3
-  volumeRetention: Delete
   config:
     xpack.security.authc.realms.native.native1.order: -99
   nodePools:

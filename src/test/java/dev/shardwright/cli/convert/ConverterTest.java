@@ -26,11 +26,29 @@ class ConverterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @ParameterizedTest
+    @CsvSource({
+        "'', ''",
+        "'volumeClaimDeletePolicy: null,', ''",
+        "'volumeClaimDeletePolicy: DeleteOnScaledownOnly,', Retain",
+        "'volumeClaimDeletePolicy: DeleteOnScaledownAndClusterDeletion,', Delete"
+    })
+    void volumesAreDeletedOnlyIfTheSourceSaysSo(String policy, String expected) {
+        Conversion conversion =
+                Converter.convert(Documents.parse("""
+                {apiVersion: elasticsearch.k8s.elastic.co/v1, kind: Elasticsearch, metadata: {name: a},
+                 spec: {version: 8.19.0, %s nodeSets: [{name: all, count: 3}]}}
+                """.formatted(policy)).list());
+
+        assertThat(conversion.resources().getFirst().at("/spec/volumeRetention").asText())
+                .isEqualTo(expected);
+        assertThat(conversion.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ''                                             | /nodePools/0/roles        | ["master","data","ingest","ml","remote_cluster_client","transform"]
             ''                                             | /nodePools/0/storage/size | "1Gi"
             ''                                             | /kernel/maxMapCount/mode  | "AssumeConfigured"
-            ''                                             | /volumeRetention          | "Delete"
             ''                                             | /update/maxSurge          | 3
             config: {node: {store.allow_mmap: false}}      | /kernel/maxMapCount/mode  | "DisableMmap"
             config: {node.ingest: false, node.ml: "false"} | /nodePools/0/roles        | ["master","data","remote_cluster_client","transform"]

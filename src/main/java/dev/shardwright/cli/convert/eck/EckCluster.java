@@ -177,14 +177,15 @@ public final class EckCluster {
                 budget.get("maxSurge").integer().filter(most -> most >= 0).orElse(all));
     }
 
+    /** ECK deletes volumes by default. That is no choice of the user, so a source without the field keeps them. */
     private void volumeRetention(Field policy) {
-        boolean deletes =
-                switch (policy.text().orElse("DeleteOnScaledownAndClusterDeletion")) {
-                    case "DeleteOnScaledownAndClusterDeletion" -> true;
-                    case "DeleteOnScaledownOnly" -> false;
+        policy.text()
+                .map(text -> switch (text) {
+                    case "DeleteOnScaledownAndClusterDeletion" -> "Delete";
+                    case "DeleteOnScaledownOnly" -> "Retain";
                     default ->
                         throw policy.invalid("must be DeleteOnScaledownOnly or DeleteOnScaledownAndClusterDeletion");
-                };
-        cluster.spec().put("volumeRetention", deletes ? "Delete" : "Retain");
+                })
+                .ifPresent(retention -> cluster.spec().put("volumeRetention", retention));
     }
 }
