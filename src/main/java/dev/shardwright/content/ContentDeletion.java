@@ -101,7 +101,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of());
         ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
         ContentWriter writer = new ContentWriter(cluster);
-        writer.apply(plan, () -> false);
+        writer.apply(plan, Declared.NOTHING, () -> false);
         List<ObjectFinding> left = plan.withFailures(writer.failures()).problems();
         if (!left.isEmpty() && isWithin(SHORT)) {
             run.repeatAfter(RETRY);

@@ -131,7 +131,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         }
         ContentWriter writer = new ContentWriter(cluster);
         try {
-            writer.apply(plan, () -> restore().isEmpty());
+            writer.apply(plan, declared, () -> restore().isEmpty());
         } catch (WaitingException e) {
             reportChanges(writer.made());
             throw e;

@@ -1,6 +1,7 @@
 package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.connection.ErrorText;
@@ -14,8 +15,10 @@ import dev.shardwright.base.elasticsearch.content.Primaries;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.content.plan.AliasRequest;
 import dev.shardwright.content.plan.ContentPlan;
+import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.IndexSettingRule;
 import dev.shardwright.content.plan.RefusalRule;
+import dev.shardwright.content.plan.SuccessorRule;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
@@ -25,6 +28,7 @@ import dev.shardwright.content.plan.objects.Written.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +38,21 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Makes the changes of one plan, one request after the other. A change that is refused does not stop the others. */
+/** Makes the changes of one plan, one request after the other. A change that is refused stops no other write. */
 final class ContentWriter {
     private final TargetCluster cluster;
     private final List<ObjectChange> made = new ArrayList<>();
     private final Map<ObjectId, ObjectFinding> failures = new TreeMap<>();
     private final Set<Part> parts = new HashSet<>();
     private final Set<Part> equivalent = new HashSet<>();
+
+    /** The templates that were written with another priority than the declared one. */
+    private final Set<ObjectId> provisional = new HashSet<>();
 
     ContentWriter(TargetCluster cluster) {
         this.cluster = cluster;
@@ -72,27 +82,82 @@ final class ContentWriter {
     }
 
     /**
-     * Makes the changes. One that has failed is tried once more if a later one was made, which may have removed the cause:
-     * a template is refused until the one that it replaces is deleted.
+     * Makes the changes, and deletes last. A write that has failed is tried once more if a later change was made, which may
+     * have removed the cause.
      *
      * @param mayChangeIndices asked directly before the first change of an index
      */
-    void apply(ContentPlan plan, BooleanSupplier mayChangeIndices) {
+    void apply(ContentPlan plan, Declared declared, BooleanSupplier mayChangeIndices) {
         Set<ObjectId> unusable = plan.problems().stream().map(ObjectFinding::id).collect(Collectors.toSet());
-        List<ObjectChange> settings = plan.changes().stream()
-                .filter(change -> change.write() instanceof ObjectChange.SetSetting)
-                .toList();
-        setSettings(settings);
-        List<ObjectChange> objects = plan.changes().stream()
-                .filter(change -> !(change.write() instanceof ObjectChange.SetSetting))
-                .toList();
-        List<ObjectChange> failed = makeAll(objects, unusable, mayChangeIndices);
+        UnaryOperator<List<ObjectChange>> make = changes -> makeAll(changes, unusable, mayChangeIndices);
+        setSettings(those(plan.changes(), change -> change.write() instanceof ObjectChange.SetSetting));
+        List<ObjectChange> objects =
+                those(plan.changes(), change -> !(change.write() instanceof ObjectChange.SetSetting));
+        List<ObjectChange> writes = those(objects, change -> !(change.write() instanceof ObjectChange.DeleteObject));
+        List<ObjectChange> deletions = those(objects, change -> change.write() instanceof ObjectChange.DeleteObject);
+
+        List<ObjectChange> failed = make.apply(writes);
         if (!failed.isEmpty()
                 && !made.isEmpty()
-                && objects.indexOf(made.getLast()) > objects.indexOf(failed.getFirst())) {
-            failed.forEach(change -> failures.remove(change.id()));
-            makeAll(failed, unusable, mayChangeIndices);
+                && writes.indexOf(made.getLast()) > writes.indexOf(failed.getFirst())) {
+            failed = retry(failed, make);
         }
+        Set<ObjectId> inTheWay = successors(plan, declared)
+                .inTheWay(deletions.stream().map(ObjectChange::id).collect(Collectors.toSet()));
+        if (!inTheWay.isEmpty() && failed.stream().allMatch(this::putBesidePredecessor)) {
+            failed = deleteAndRetry(those(deletions, change -> inTheWay.contains(change.id())), failed, make);
+            deletions = those(deletions, change -> !inTheWay.contains(change.id()));
+        }
+        SuccessorRule successors = successors(plan, declared);
+        deletions.forEach(change -> successors.hold(change.id()).ifPresent(why -> failures.put(change.id(), why)));
+        deleteAndRetry(those(deletions, change -> !failures.containsKey(change.id())), failed, make);
+    }
+
+    private static List<ObjectChange> those(List<ObjectChange> changes, Predicate<ObjectChange> which) {
+        return changes.stream().filter(which).toList();
+    }
+
+    private SuccessorRule successors(ContentPlan plan, Declared declared) {
+        return new SuccessorRule(Stream.concat(plan.problems().stream(), failures.values().stream())
+                .filter(problem -> declared.has(problem.id()))
+                .toList());
+    }
+
+    private List<ObjectChange> retry(List<ObjectChange> failed, UnaryOperator<List<ObjectChange>> make) {
+        failed.forEach(change -> failures.remove(change.id()));
+        return make.apply(failed);
+    }
+
+    /** Returns the writes that still fail. */
+    private List<ObjectChange> deleteAndRetry(
+            List<ObjectChange> deletions, List<ObjectChange> failed, UnaryOperator<List<ObjectChange>> make) {
+        return make.apply(deletions).size() < deletions.size() ? retry(failed, make) : failed;
+    }
+
+    /**
+     * Writes a template that overlaps its predecessor with another priority. So its body is checked before the old one is
+     * deleted, and a new index finds a template at each moment, also if the operator stops. Returns false if it is refused.
+     */
+    private boolean putBesidePredecessor(ObjectChange change) {
+        if (!(change.write() instanceof ObjectChange.PutObject(var template))
+                || !SuccessorRule.isOverlap(failures.get(change.id()))) {
+            return true;
+        }
+        Iterator<ObjectNode> bodies =
+                SuccessorRule.withOtherPriorities(template).iterator();
+        while (bodies.hasNext()) {
+            Optional<ObjectFinding> problem =
+                    put(change, bodies.next()).map(answer -> RefusalRule.problem(change, answer));
+            if (problem.isEmpty()) {
+                provisional.add(change.id());
+                return true;
+            }
+            if (!SuccessorRule.isOverlap(problem.get())) {
+                failures.put(change.id(), problem.get());
+                break;
+            }
+        }
+        return false;
     }
 
     /** Returns the changes that have failed. */
@@ -182,9 +247,7 @@ final class ContentWriter {
         String name = change.id().name();
         Optional<ContentKind> kind = change.id().section().kind();
         return switch (change.write()) {
-            case ObjectChange.PutObject(var body) ->
-                ask(api ->
-                        api.putObject(kind.orElseThrow(), name, body, change.action() == ObjectChange.Action.Create));
+            case ObjectChange.PutObject(var body) -> put(change, body);
             case ObjectChange.DeleteObject unused ->
                 ask(api -> TargetCluster.logDeletion(
                         change.id().toString(),
@@ -197,6 +260,12 @@ final class ContentWriter {
                 throw new IllegalArgumentException("the changes of an alias are sent together");
             case ObjectChange.SetSetting unused -> throw new IllegalArgumentException("settings are sent together");
         };
+    }
+
+    private Optional<String> put(ObjectChange change, ObjectNode body) {
+        ObjectId id = change.id();
+        boolean isNew = change.action() == ObjectChange.Action.Create && !provisional.contains(id);
+        return ask(api -> api.putObject(id.section().kind().orElseThrow(), id.name(), body, isNew));
     }
 
     /** Elasticsearch refuses a static setting also if the index uses that value, as a default or in another notation. */

@@ -171,16 +171,6 @@ class ContentObjectsTest {
     }
 
     @Test
-    void aRenamedTemplateReplacesTheOldOneAtOnce() {
-        ContentWorld world = new ContentWorld("deletionPolicy: Delete\nindexTemplates: {old: {index_patterns: [a]}}");
-        world.settle();
-        assertThat(world.edit("deletionPolicy: Delete\nindexTemplates: {new: {index_patterns: [a]}}")
-                        .runFor(Duration.ofSeconds(1)))
-                .containsExactly("delete IndexTemplate old", "put IndexTemplate new");
-        assertThat(world.state()).startsWith("Ready=True");
-    }
-
-    @Test
     void aBodyThatBecomesInvalidIsNotRemoved() {
         ContentWorld world = new ContentWorld(PIPELINE + "deletionPolicy: Delete");
         world.settle();

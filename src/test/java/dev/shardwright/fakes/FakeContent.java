@@ -118,6 +118,29 @@ public final class FakeContent implements ContentApi {
 
     @Override
     public Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew) {
+        if (kind == ContentKind.IndexTemplate) {
+            if (body.path("composed_of").valueStream().anyMatch(part -> !of(ContentKind.ComponentTemplate)
+                    .containsKey(part.asText()))) {
+                return refused("index template [" + name + "] specifies component templates that do not exist");
+            }
+            long priority = body.path("priority").asLong();
+            List<String> overlaps = of(kind).entrySet().stream()
+                    .filter(other -> !other.getKey().equals(name)
+                            && other.getValue().path("priority").asLong() == priority
+                            && !Collections.disjoint(patterns(other.getValue()), patterns(body)))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!overlaps.isEmpty()) {
+                return refused(
+                        "index template [%s] has index patterns %s matching patterns from existing templates [%s]"
+                                        .formatted(name, patterns(body), String.join(",", overlaps))
+                                + " with patterns (...) that have the same priority [" + priority + "]");
+            }
+            if (isNew && of(kind).containsKey(name)) {
+                return refused("index template [" + name + "] already exists");
+            }
+        }
+        // Elasticsearch reports an overlap of templates before it checks their mappings and settings.
         if (body.toString().contains("nope")) {
             return Reply.answer(new Outcome.Refused<>(new ErrorResponse(
                     400,
@@ -126,23 +149,13 @@ public final class FakeContent implements ContentApi {
                     List.of("parse_exception: unknown key [nope]"),
                     List.of())));
         }
-        if (kind == ContentKind.IndexTemplate) {
-            if (body.path("composed_of").valueStream().anyMatch(part -> !of(ContentKind.ComponentTemplate)
-                    .containsKey(part.asText()))) {
-                return refused("index template [" + name + "] specifies component templates that do not exist");
-            }
-            if (of(kind).entrySet().stream()
-                    .anyMatch(other -> !other.getKey().equals(name)
-                            && other.getValue().path("index_patterns").equals(body.path("index_patterns")))) {
-                return refused(
-                        "index template [" + name + "] has index patterns matching patterns from existing templates");
-            }
-            if (isNew && of(kind).containsKey(name)) {
-                return refused("index template [" + name + "] already exists");
-            }
-        }
         of(kind).put(name, stored(kind, body.deepCopy()));
         return done("put " + kind + " " + name);
+    }
+
+    private static List<String> patterns(JsonNode template) {
+        JsonNode patterns = template.path("index_patterns");
+        return patterns.isArray() ? patterns.valueStream().map(JsonNode::asText).toList() : List.of(patterns.asText());
     }
 
     private static ObjectNode stored(ContentKind kind, ObjectNode body) {

@@ -57,8 +57,9 @@ public enum ContentReason implements ExplainedReason {
     DependencyNotApplied(
             AtOnce,
             "False",
-            "the object needs another one of the spec that is not applied",
-            "correct the object that it needs"),
+            "the object needs another one of the spec that is not applied. Or it has left the spec, and stays until its"
+                    + " successor is applied",
+            "correct the object that the message names"),
     NeedsNewIndex(
             AtOnce,
             "False",

@@ -19,6 +19,7 @@ import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Section;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -91,13 +92,15 @@ public record ContentStatusFactory(ClusterContent resource, Instant now) {
     }
 
     private ClusterContentStatus stalled(ClusterContentStatusBuilder status, ContentPlan plan) {
-        ContentFinding first = finding(plan.problems().getFirst());
-        List<ObjectFinding> others = plan.problems().subList(1, plan.problems().size());
+        List<ObjectFinding> causesFirst = plan.problems().stream()
+                .sorted(Comparator.comparing(problem -> problem.reason() == ContentReason.DependencyNotApplied))
+                .toList();
+        ContentFinding first = finding(causesFirst.getFirst());
+        List<ObjectFinding> others = causesFirst.subList(1, causesFirst.size());
         String more = others.isEmpty()
                 ? ""
                 : ". See status.problems for " + names(others.stream().map(ObjectFinding::id));
-        return with(
-                status, "False", plan.problems().getFirst().reason(), first.object() + ": " + first.message() + more);
+        return with(status, "False", causesFirst.getFirst().reason(), first.object() + ": " + first.message() + more);
     }
 
     /** The objects of these changes, for a message. */

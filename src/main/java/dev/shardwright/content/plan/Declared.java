@@ -87,7 +87,7 @@ public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFindi
                 .sum();
     }
 
-    boolean has(ObjectId id) {
+    public boolean has(ObjectId id) {
         return bodies.containsKey(id) || invalid.containsKey(id);
     }
 

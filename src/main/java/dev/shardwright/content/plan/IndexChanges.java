@@ -3,6 +3,7 @@ package dev.shardwright.content.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.shardwright.api.Legacy;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.content.plan.objects.Bodies;
@@ -28,6 +29,13 @@ final class IndexChanges {
      * the past are complete.
      */
     private static final String PARTLY_APPLIED = "-";
+
+    /** Tells an index from an earlier one of its name. A restored index keeps this setting, and gets another UUID. */
+    private static final String CREATED = "index.creation_date";
+
+    /** The records of earlier releases identify an index by this setting. */
+    @Legacy(upTo = "2330dbb3")
+    private static final String UUID = "index.uuid";
 
     final ObjectId id;
     final StoredIndex index;
@@ -79,18 +87,21 @@ final class IndexChanges {
         if (differences.isEmpty()) {
             return false;
         }
-        String inEffect = digest(differences, context);
+        String inEffect = digest(CREATED, differences, context);
         String ignored = "!" + inEffect;
         boolean wasSent = written.parts().contains(request);
         Optional<Difference> open =
                 differences.stream().filter(one -> !one.mayBeInEffect()).findFirst();
+        String earlier = digest(UUID, differences, context);
         if (before.sent().contains(inEffect)
+                || before.sent().contains(earlier)
                 || written.equivalent().contains(request)
                 || (open.isEmpty() && (wasSent || isNew()))) {
             sent.add(inEffect);
             return false;
         }
-        if (open.isPresent() && (wasSent || before.sent().contains(ignored))) {
+        if (open.isPresent()
+                && (wasSent || before.sent().contains(ignored) || before.sent().contains("!" + earlier))) {
             sent.add(ignored);
             problems.add(open.get().notApplied(id));
             return false;
@@ -101,14 +112,14 @@ final class IndexChanges {
     /** Remembers that these differences are none. */
     void acceptAsInEffect(List<Difference> differences, JsonNode... context) {
         if (!differences.isEmpty()) {
-            sent.add(digest(differences, context));
+            sent.add(digest(CREATED, differences, context));
         }
     }
 
-    private String digest(List<Difference> differences, JsonNode... context) {
+    private String digest(String identity, List<Difference> differences, JsonNode... context) {
         ArrayNode state = Bodies.empty()
                 .arrayNode()
-                .add(index.setting("index.uuid").orElse(""))
+                .add(index.setting(identity).orElse(""))
                 .add(differences.getFirst().place());
         Stream.of(context).forEach(part -> state.add(part.isMissingNode() ? NullNode.getInstance() : part));
         return Bodies.digest(state);

@@ -47,6 +47,29 @@ class ContentAfterRecoveryTest {
         return world;
     }
 
+    /** The stored forms are those of Elasticsearch 8.15. The fake refuses to be sent mappings. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            runtime: {r: {type: long, script: emit(1)}}                         | runtime: {r: {type: long, script: {source: emit(1), lang: painless}}}
+            properties: {f: {type: rank_feature, positive_score_impact: true}}  | properties: {f: {type: rank_feature}}
+            properties: {k: {type: keyword, index: true}}                       | properties: {k: {type: keyword}}
+            properties: {d: {type: date, locale: de-DE}}                        | properties: {d: {type: date, locale: de_DE}}
+            """)
+    void anotherNotationIsNoDriftInARestoredIndex(String declared, String stored) {
+        ContentWorld world = new ContentWorld("indices: {g1: {mappings: {" + declared + "}}}");
+        world.operator.before("indices", () -> world.content.indices.values().forEach(index -> {
+            index.mappings.setAll(FakeContent.json(stored));
+            index.settings.putIfAbsent("index.uuid", TextNode.valueOf("lost"));
+            index.set("index.creation_date", "1777000000000");
+        }));
+        world.settle();
+
+        world.content.indices.get("g1").set("index.uuid", "restored");
+        assertThat(recover(world).settle()).isEmpty();
+        assertThat(world.state()).startsWith("Ready=True");
+        assertThat(world.events).noneMatch(event -> event.startsWith("DriftRepaired"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"with status", "from Git", "other namespace"})
     void everythingButTheAliasFollowsTheSpec(String how) {
