@@ -12,6 +12,6 @@ spec:
     optimizeAfter: 1d
     closeAfter: 90d
     deleteAfter: 1y
-  requireSnapshot: {scheduleName: nightly, proof: true}
+  requireSnapshot: {scheduleName: nightly}
   quietHours: {start: "20:00", end: "06:00", timeZone: Europe/Berlin}
   dryRun: true

@@ -235,10 +235,11 @@ spec:
                     \ its documents."
                   properties:
                     proof:
-                      description: "true: each index is first restored from the snapshot\
-                        \ under another name, and its documents are counted. This\
-                        \ needs disk space for one copy of its primary shards. Default\
-                        \ false."
+                      description: "Whether each index is first restored from the\
+                        \ snapshot under another name, and its documents are counted.\
+                        \ This needs disk space for one copy of its primary shards.\
+                        \ Not set: yes, if the cluster has room for the copy. true:\
+                        \ without room, the index is kept. false: never."
                       type: boolean
                     scheduleName:
                       description: Name of a SnapshotSchedule in this namespace that
@@ -371,6 +372,10 @@ spec:
                     index:
                       description: Name of the index.
                       type: string
+                    readBack:
+                      description: "For Delete: whether a test restore has read it.\
+                        \ Absent if none was tried."
+                      type: boolean
                     snapshot:
                       description: "For Delete: the Snapshot that has these documents."
                       type: string
@@ -401,6 +406,11 @@ spec:
                       index:
                         description: Name of the index.
                         type: string
+                      readBack:
+                        description: "true: a test restore has read it from that Snapshot.\
+                          \ false: it was not read, because the cluster had no room\
+                          \ for the copy. Absent if no test restore was tried."
+                        type: boolean
                       snapshot:
                         description: The Snapshot that has these documents. Absent
                           if none was required.

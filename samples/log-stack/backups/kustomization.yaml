@@ -14,4 +14,4 @@ patches:
   - target: {kind: IndexLifecycle}
     patch: |
       - {op: remove, path: /spec/allowDeletionWithoutSnapshot}
-      - {op: add, path: /spec/requireSnapshot, value: {scheduleName: nightly, proof: true}}
+      - {op: add, path: /spec/requireSnapshot, value: {scheduleName: nightly}}

@@ -11,7 +11,7 @@
 
 # What an unset field means, if its CRD does not say so.
 defaults:
-  dryRun|paused|suspend|hibernate|readOnly|allowSecondWriter|allowDeletionWithoutSnapshot|requireSnapshot.proof: false
+  dryRun|paused|suspend|hibernate|readOnly|allowSecondWriter|allowDeletionWithoutSnapshot: false
   http.tls.disabled|networkPolicy.disabled|template.spec.(partial|ignoreUnavailable): false
   template.spec.includeGlobalState|snapshotBeforeUpgrade: true
   template.spec.indices: ["*"]
@@ -118,7 +118,7 @@ rules:
     because: indices are deleted without this check of their backup
     edits:
       - {field: requireSnapshot, is: [removed], if: has(self.rules.deleteAfter)}
-      - {field: requireSnapshot.proof, is: [lowered], if: has(self.rules.deleteAfter)}
+      - {field: requireSnapshot.proof, if: has(self.rules.deleteAfter) && (edit.value == false || edit.old == true)}
   - loses: indices
     because: existing indices are overwritten, and lose what was written since the snapshot
     edits: [{of: Restore, if: self.conflict == 'Overwrite'}]
@@ -270,11 +270,11 @@ rules:
     edits:
       - {field: drill|requireSnapshot, is: [added]}
       - {field: drill.throwAwayCluster.(replicas|storage.size|resources.*)|drill.indices, is: [raised, extended]}
-      - {field: "requireSnapshot.proof|(template.spec.)?samples|update.minReadySeconds|snapshotBeforeUpgrade", is: [raised]}
+      - {field: "(template.spec.)?samples|update.minReadySeconds|snapshotBeforeUpgrade", is: [raised]}
       - {field: allowDeletionWithoutSnapshot|allowSecondWriter|update.ignoreRules|template.spec.partial, is: [lowered, reduced]}
       - {field: update.maxUnavailable, is: [lowered], unless: edit.value == 0}
       - {field: update.trial, if: edit.value == 'Required' || edit.old == 'Never'}
-      - {field: update.snapshotBeforeUpgrade, if: edit.value == true || edit.old == false}
+      - {field: update.snapshotBeforeUpgrade|requireSnapshot.proof, if: edit.value == true || edit.old == false}
       - {field: restoreFrom.ifNone, if: edit.value == 'Wait'}
       - {field: existing, if: edit.old == 'Adopt'}
       - {field: succeeds, is: [removed]}

@@ -65,11 +65,14 @@ final class LifecycleReferences implements WorkflowReconciler.RelatedObjects {
     void reportDeletion(IndexLifecycle lifecycle, String uuid, DeletedIndex index) {
         String documents = index.documents() == null ? "" : " with " + index.documents() + " documents";
         String snapshot = index.snapshot() == null ? "" : ", which are in Snapshot " + index.snapshot();
+        String unread = Boolean.FALSE.equals(index.readBack())
+                ? ". It was not read back from there, because the cluster had no room for the copy"
+                : "";
         kubernetes.writeEventOnce(
                 lifecycle,
                 EventWriter.Type.Normal,
                 LifecycleReason.IndexDeleted,
-                "deleted index " + index.index() + documents + snapshot,
+                "deleted index " + index.index() + documents + snapshot + unread,
                 uuid);
     }
 }

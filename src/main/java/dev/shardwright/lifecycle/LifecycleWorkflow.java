@@ -159,7 +159,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         run.repeatAfter(AT_ONCE);
     }
 
-    /** Whether a proof has passed and is still needed. One that has failed, or is not needed, is deleted. */
+    /** Whether a proof allows its deletion, and is still needed. One that has failed, or is not needed, is deleted. */
     private boolean isUsable(ProofRule found, Optional<LifecycleStep> deletion, LifecyclePlan plan) {
         Restore restore = found.restore();
         boolean isNeeded = deletion.isPresent()
@@ -171,14 +171,15 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                             plan, Optional.of("a copy is restored and counted first, see " + found.describe())));
             return false;
         }
-        if (isNeeded && found.hasPassed()) {
+        if (isNeeded && !lacksProof(deletion.get())) {
             return true;
         }
         if (isNeeded) {
             failed(
                     deletion.get(),
                     LifecycleReason.NotInSnapshot,
-                    "the proof has failed, and is repeated within an hour. " + found.describe(),
+                    "the proof has failed, and is repeated within an hour. " + found.describe()
+                            + ". To delete indices that may not be restorable, set spec.requireSnapshot.proof: false",
                     LATEST);
         }
         references.api().delete(restore, isNeeded ? "the proof has failed" : "the proof is no longer needed");
@@ -187,13 +188,14 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     private boolean lacksProof(LifecycleStep deletion) {
         return demandsProof()
-                && proof.filter(found -> found.isFor(deletion) && found.hasPassed())
+                && proof.filter(found ->
+                                found.allows(deletion, run.resource().getSpec().requireSnapshot()))
                         .isEmpty();
     }
 
     private boolean demandsProof() {
         RequiredSnapshot required = run.resource().getSpec().requireSnapshot();
-        return required != null && required.proof();
+        return required != null && required.readsBack();
     }
 
     private ClusterHealth health() {
@@ -365,7 +367,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     private IndexStep started(LifecycleStep step, String action) {
         return new IndexStep(
-                action, step.index().name(), step.index().uuid(), Timestamps.text(run.now()), null, null, null);
+                action, step.index().name(), step.index().uuid(), Timestamps.text(run.now()), null, null, null, null);
     }
 
     private IndexStep deletion(LifecycleStep step, Optional<Counted> documents) {
@@ -378,6 +380,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                         .map(counted -> ((Counted.Of) counted).count().documents())
                         .orElse(null),
                 step.requiredSnapshot().map(SnapshotLookup.Found::name).orElse(null),
+                proof.map(ProofRule::hasPassed).orElse(null),
                 null);
     }
 
@@ -424,8 +427,8 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     /** The event comes first: it can be repeated, and the status then says that it was written. */
     private void finishDeletion() {
         IndexStep step = run.resource().getStatus().current();
-        DeletedIndex deleted =
-                new DeletedIndex(step.index(), Timestamps.text(run.now()), step.documents(), step.snapshot());
+        DeletedIndex deleted = new DeletedIndex(
+                step.index(), Timestamps.text(run.now()), step.documents(), step.snapshot(), step.readBack());
         references.reportDeletion(run.resource(), step.uuid(), deleted);
         run.write(report().deleted(deleted));
     }

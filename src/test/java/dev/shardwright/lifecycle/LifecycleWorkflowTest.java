@@ -44,8 +44,8 @@ class LifecycleWorkflowTest {
         assertThat(today.isBlocked()).isFalse();
         assertThat(world.status().deletions()).isEqualTo(1);
         assertThat(world.status().deleted())
-                .containsExactly(
-                        new DeletedIndex("app-2024.02.01", "2026-05-01T12:00:00Z", 5L, "nightly-20260501-120001"));
+                .containsExactly(new DeletedIndex(
+                        "app-2024.02.01", "2026-05-01T12:00:00Z", 5L, "nightly-20260501-120001", true));
         assertThat(world.events.values())
                 .containsExactly(
                         "deleted index app-2024.02.01 with 5 documents, which are in Snapshot nightly-20260501-120001");

@@ -6,7 +6,10 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.lifecycle.KeptIndex;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.data.DataApi;
@@ -58,6 +61,11 @@ public class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifec
     /** The messages of the deletion events, by index UUID. */
     final Map<String, String> events = kubernetes.keyedEvents;
 
+    /** The reason with which each test restore ends. The real Restores run in the simulation of backups. */
+    SnapshotReason testRestores = SnapshotReason.Verified;
+    /** The index of each test restore. */
+    final List<String> tested = new ArrayList<>();
+
     private Map<String, LifecyclePlan.Failure> failures = new HashMap<>();
     private RolloverTimes rollovers = new RolloverTimes();
     private int snapshots;
@@ -79,6 +87,9 @@ public class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifec
         kubernetes.beforeLink = link -> assertThat(operator.requests)
                 .as("no hot loop: %s %s", status(), cluster.changes)
                 .isLessThan(50_000);
+        kubernetes.onCreate = restore -> kubernetes.addNew(ended((Restore) restore));
+        kubernetes.onDelete = restore ->
+                kubernetes.stored(Restore.class).remove(restore.getMetadata().getName());
         operator.whenStarted = () -> {
             failures = new HashMap<>();
             rollovers = new RolloverTimes();
@@ -87,6 +98,21 @@ public class LifecycleWorld extends SimulatedResource<IndexLifecycle, IndexLifec
 
     public LifecycleWorld(String spec) {
         this(new FakeElasticsearch(), 1, spec);
+    }
+
+    private Restore ended(Restore restore) {
+        tested.addAll(restore.getSpec().indices());
+        restore.setStatus(Serialization.unmarshal(
+                """
+                startedAt: '%1$s'
+                finishedAt: '%1$s'
+                conditions: [{type: Succeeded, status: '%2$s', reason: %3$s, message: says %3$s}]
+                """.formatted(
+                                Timestamps.text(instant()),
+                                testRestores == SnapshotReason.Verified ? "True" : "False",
+                                testRestores),
+                RestoreStatus.class));
+        return restore;
     }
 
     static IndexLifecycleSpec spec(String yaml) {

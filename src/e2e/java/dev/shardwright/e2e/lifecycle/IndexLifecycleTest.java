@@ -73,6 +73,7 @@ class IndexLifecycleTest {
         assertThat(old.status().deleted())
                 .singleElement()
                 .satisfies(index -> assertThat(index.index()).isEqualTo(deleted))
+                .satisfies(index -> assertThat(index.readBack()).isTrue())
                 .extracting(DeletedIndex::documents)
                 .isEqualTo(20L);
         assertThat(old.api().refusal("PUT", "/" + merged + "/_doc/new", "{}")).contains("cluster_block_exception");

@@ -15,4 +15,9 @@ public record DeletedIndex(
         Long documents,
 
         @JsonPropertyDescription("The Snapshot that has these documents. Absent if none was required.")
-        String snapshot) {}
+        String snapshot,
+
+        @JsonPropertyDescription(
+                "true: a test restore has read it from that Snapshot. false: it was not read, because the cluster had no"
+                        + " room for the copy. Absent if no test restore was tried.")
+        Boolean readBack) {}

@@ -21,11 +21,14 @@ public record IndexStep(
         @JsonPropertyDescription("For Delete: the Snapshot that has these documents.")
         String snapshot,
 
+        @JsonPropertyDescription("For Delete: whether a test restore has read it. Absent if none was tried.")
+        Boolean readBack,
+
         @JsonPropertyDescription(
                 "For Optimize: when the request for the merge was sent, or ended without an answer (RFC 3339). Absent after an answer.")
         String unansweredAt) {
 
     public IndexStep withUnansweredAt(String time) {
-        return new IndexStep(action, index, uuid, startedAt, documents, snapshot, time);
+        return new IndexStep(action, index, uuid, startedAt, documents, snapshot, readBack, time);
     }
 }

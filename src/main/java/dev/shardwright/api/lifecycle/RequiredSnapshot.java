@@ -20,11 +20,18 @@ public record RequiredSnapshot(
 
         @Reported
         @JsonPropertyDescription(
-                "true: each index is first restored from the snapshot under another name, and its documents"
-                        + " are counted. This needs disk space for one copy of its primary shards. Default false.")
+                "Whether each index is first restored from the snapshot under another name, and its documents are"
+                        + " counted. This needs disk space for one copy of its primary shards. Not set: yes, if the cluster"
+                        + " has room for the copy. true: without room, the index is kept. false: never.")
         Boolean proof) {
 
-    public RequiredSnapshot {
-        proof = Boolean.TRUE.equals(proof);
+    /** Whether a test restore is tried before each deletion. */
+    public boolean readsBack() {
+        return !Boolean.FALSE.equals(proof);
+    }
+
+    /** Whether an index is kept while the cluster has no room for that test restore. */
+    public boolean waitsForRoom() {
+        return Boolean.TRUE.equals(proof);
     }
 }

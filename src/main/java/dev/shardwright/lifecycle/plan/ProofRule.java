@@ -1,6 +1,7 @@
 package dev.shardwright.lifecycle.plan;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.RequiredSnapshot;
 import dev.shardwright.api.snapshot.Rename;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -89,6 +90,28 @@ public record ProofRule(Restore restore) {
                 && Timestamps.parse(restore.getStatus().startedAt())
                         .filter(time::isBefore)
                         .isEmpty();
+    }
+
+    /**
+     * Whether the index of a deletion may go: it was read back, or by default also if the cluster has no room for its copy.
+     * A full cluster that stopped deleting would soon refuse new documents. But after a failed read, only a read counts.
+     */
+    public boolean allows(LifecycleStep deletion, RequiredSnapshot required) {
+        return isFor(deletion)
+                && (hasPassed()
+                        || (lacksRoom()
+                                && !required.waitsForRoom()
+                                && deletion.requiredSnapshot()
+                                        .flatMap(SnapshotLookup.Found::failedRead)
+                                        .isEmpty()));
+    }
+
+    /** The Restore has ended with these reasons before it read anything. */
+    private boolean lacksRoom() {
+        return restore.hasFinished()
+                && result().filter(result ->
+                                SnapshotReason.DiskTooSmall.isOf(result) || SnapshotReason.TooManyShards.isOf(result))
+                        .isPresent();
     }
 
     /** Whether the index was restored, and had the expected number of documents. */

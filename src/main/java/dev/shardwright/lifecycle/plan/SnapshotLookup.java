@@ -60,7 +60,7 @@ public sealed interface SnapshotLookup {
         }
         // A proof repeats the read, and then the deletion relies on that.
         Optional<String> hold = repository.flatMap(FailedReadRule::hold);
-        if (hold.isPresent() && !lifecycle.getSpec().requireSnapshot().proof()) {
+        if (hold.isPresent() && !lifecycle.getSpec().requireSnapshot().readsBack()) {
             return new Missing(hold.get());
         }
         return counts.<SnapshotLookup>map(known -> new Found(

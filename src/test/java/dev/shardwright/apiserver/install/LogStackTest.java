@@ -147,7 +147,7 @@ class LogStackTest {
         add("backups");
         assertThat(apply()).contains("snapshotschedule.shardwright.dev/nightly serverside-applied");
         assertThat(get("indexlifecycle/logs", "{.spec}"))
-                .contains("\"requireSnapshot\":{\"proof\":true,\"scheduleName\":\"nightly\"}")
+                .contains("\"requireSnapshot\":{\"scheduleName\":\"nightly\"}")
                 .doesNotContain("allowDeletionWithoutSnapshot");
     }
 

@@ -135,7 +135,7 @@ final class BackupGuarantees {
                 || SharedFilesCluster.files(stored).stream().anyMatch(knownLost::contains)) {
             violations.add("deletes " + index.name + ": " + LOST);
         }
-        if (lifecycle.getSpec().requireSnapshot().proof() && !read.contains(List.of(snapshot, index.name))) {
+        if (lifecycle.getSpec().requireSnapshot().readsBack() && !read.contains(List.of(snapshot, index.name))) {
             violations.add("deletes " + index.name + " without a proof");
         }
     }

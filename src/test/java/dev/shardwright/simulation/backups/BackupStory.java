@@ -46,7 +46,8 @@ final class BackupStory {
                   template: {spec: {repositoryRef: {name: backups}, indices: ["app-*"]}}""".formatted(1 + random.nextInt(3)));
         lifecycle = namespace.add(IndexLifecycle.class, "old", """
                 clusterRef: {name: es}, indices: ["app-*"], age: {from: Creation}, rules: {deleteAfter: 1d},
-                  requireSnapshot: {scheduleName: often, proof: %s}""".formatted(random.nextBoolean()));
+                  requireSnapshot: {scheduleName: often, proof: %s}""".formatted(
+                        random.nextBoolean() ? (seed % 2 == 0 ? "true" : "null") : "false"));
         guarantees = new BackupGuarantees(namespace, lifecycle);
         addIndex("app-new", Duration.ofDays(1));
         for (int i = 0; i < 3; i++) {

@@ -1,0 +1,101 @@
+package dev.shardwright.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.lifecycle.DeletedIndex;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The test restore before a deletion, with and without requireSnapshot.proof. */
+class ReadBeforeDeletionTest {
+    private static final String OLD = "app-2024.02.01";
+    private static final Duration A_WHILE = Duration.ofMinutes(10);
+
+    private static LifecycleWorld world(String proof, SnapshotReason result) {
+        LifecycleWorld world =
+                new LifecycleWorld(LifecycleWorld.ALL_RULES.replace("nightly", "nightly, proof: " + proof));
+        world.testRestores = result;
+        world.add(OLD, 5);
+        world.takeSnapshot();
+        return world;
+    }
+
+    @Test
+    void indexIsReadBackByDefault() {
+        LifecycleWorld world = world("null", SnapshotReason.Verified);
+        world.runFor(A_WHILE);
+        assertThat(world.tested).containsExactly(OLD);
+        assertThat(world.cluster.indices).isEmpty();
+        assertThat(world.kubernetes.all(Restore.class)).isEmpty();
+        assertThat(world.status().deleted()).extracting(DeletedIndex::readBack).containsExactly(true);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RestoreFailed", "ReadFailed", "CountMismatch", "AllocationDisabled"})
+    void indexStaysUntilItsTestRestorePasses(SnapshotReason failure) {
+        LifecycleWorld world = world("null", failure);
+        world.runFor(A_WHILE);
+        assertThat(world.cluster.indices).containsKey(OLD);
+        assertThat(world.ready()).startsWith("False DeletionBlocked");
+        assertThat(world.kept(OLD)).contains("says " + failure, "requireSnapshot.proof: false");
+
+        world.testRestores = SnapshotReason.Verified;
+        world.runFor(Duration.ofHours(1));
+        assertThat(world.cluster.indices).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DiskTooSmall", "TooManyShards"})
+    void fullClusterGoesOnDeleting(SnapshotReason full) {
+        LifecycleWorld world = world("null", full);
+        world.add("app-2024.02.02", 5);
+        world.takeSnapshot();
+        world.runFor(Duration.ofMinutes(1));
+        assertThat(world.cluster.indices).isEmpty();
+        assertThat(world.ready()).startsWith("True");
+        assertThat(world.events.values()).hasSize(2).allMatch(event -> event.contains("It was not read back"));
+        assertThat(world.status().deleted()).extracting(DeletedIndex::readBack).containsExactly(false, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, DiskTooSmall, 1", "true, TooManyShards, 1", "true, Verified, 0"})
+    void trueAlsoWaitsForRoom(String proof, SnapshotReason result, int left) {
+        LifecycleWorld world = world(proof, result);
+        world.runFor(A_WHILE);
+        assertThat(world.cluster.indices).hasSize(left);
+    }
+
+    @Test
+    void falseReadsNothing() {
+        LifecycleWorld world = world("false", SnapshotReason.Verified);
+        world.runFor(A_WHILE);
+        assertThat(world.tested).isEmpty();
+        assertThat(world.cluster.indices).isEmpty();
+    }
+
+    @Test
+    void afterAFailedReadLackOfRoomAllowsNoDeletion() {
+        LifecycleWorld world = world("null", SnapshotReason.DiskTooSmall);
+        world.kubernetes
+                .all(SnapshotRepository.class)
+                .forEach(repository ->
+                        repository.setStatus(Serialization.unmarshal("""
+                        conditions: [{type: Ready, status: 'True', reason: Verified}]
+                        failedRead: {foundAt: '2026-05-01T11:00:00Z', foundBy: a drill, snapshot: s, cause: timeout, allIndices: true}
+                        """, SnapshotRepositoryStatus.class)));
+        world.runFor(A_WHILE);
+        assertThat(world.cluster.indices).containsKey(OLD);
+
+        world.testRestores = SnapshotReason.Verified;
+        world.runFor(Duration.ofHours(1));
+        assertThat(world.cluster.indices).isEmpty();
+    }
+}
