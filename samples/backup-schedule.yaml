@@ -21,12 +21,6 @@ spec:
     repositoryRef: {name: backups}
     # Add this when the first snapshot exists. Then a bucket that looks empty cannot start an empty cluster.
     # ifNone: Wait
-  config:
-    # A search fails if a shard does not answer, and does not return fewer hits. So searches of a red index fail too.
-    search.default_allow_partial_results: false
-  update:
-    # No node gets a new version before the whole cluster is in a snapshot.
-    snapshotBeforeUpgrade: true
   nodePools:
     - name: all
       replicas: 3

@@ -14,12 +14,6 @@ spec:
   placement:
     spread: Required
     zoneKey: topology.kubernetes.io/zone
-  config:
-    # A search fails if a shard does not answer, and does not return fewer hits. So searches of a red index fail too.
-    search.default_allow_partial_results: false
-  update:
-    # No node gets a new version before the whole cluster is in a snapshot.
-    snapshotBeforeUpgrade: true
   nodePools:
     - name: node
       replicas: 3

@@ -1296,14 +1296,14 @@ spec:
                       maxLength: 100
                       type: string
                     snapshotBeforeUpgrade:
-                      description: "Whether a Snapshot of the whole cluster is taken\
-                        \ before the first node gets a new version, which cannot be\
-                        \ undone. It goes only to the repository of restoreFrom, or\
-                        \ of an active SnapshotSchedule that excludes nothing. Not\
-                        \ set: if that is not possible, the operator warns and upgrades\
-                        \ without it. true: no node gets the new version without it.\
-                        \ false: none is taken. The Snapshot stays until you delete\
-                        \ it."
+                      description: "Whether the first node gets a new version, which\
+                        \ cannot be undone, only after a Snapshot has succeeded. Not\
+                        \ set: yes, if the cluster has a writable SnapshotRepository.\
+                        \ true: also without one, so the upgrade then waits. false:\
+                        \ none is taken. The Snapshot has the whole cluster if restoreFrom\
+                        \ or a SnapshotSchedule that excludes nothing names a repository,\
+                        \ and otherwise what your schedule saves. It stays until you\
+                        \ delete it."
                       type: boolean
                     stopDelaySeconds:
                       description: "How many seconds a node goes on serving requests\
@@ -2042,6 +2042,10 @@ spec:
                       description: The name of its SnapshotRepository.
                       maxLength: 253
                       type: string
+                    schedule:
+                      description: The SnapshotSchedule that saves the same part of
+                        the cluster. Absent if the snapshot has the whole cluster.
+                      type: string
                     since:
                       description: When the snapshot became the next step of the upgrade
                         (RFC 3339).
@@ -2170,10 +2174,11 @@ spec:
                 \ ' + oldSelf.status.upgradeSnapshot.snapshot + ' in SnapshotRepository\
                 \ ' + oldSelf.status.upgradeSnapshot.repository + ' has the data of\
                 \ ' + oldSelf.status.upgradeSnapshot.from + ' from ' + oldSelf.status.upgradeSnapshot.startedAt\
-                \ + (has(oldSelf.status.upgradeSnapshot.message) ? '. It may not be\
-                \ usable: see status.upgradeSnapshot.message' : '') : '') + '. See\
-                \ docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version and,\
-                \ for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'"
+                \ + (has(oldSelf.status.upgradeSnapshot.schedule) ? ', as far as your\
+                \ schedule saves it' : '') + (has(oldSelf.status.upgradeSnapshot.message)\
+                \ ? '. It may not be usable: see status.upgradeSnapshot.message' :\
+                \ '') : '') + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version\
+                \ and, for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'"
               rule: "self.spec.version == oldSelf.spec.version || !has(oldSelf.status)\
                 \ || !has(oldSelf.status.version) || !oldSelf.status.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\
                 \ || !self.spec.version.matches('^(7[.]17|[89][.](0|[1-9][0-9]?))[.](0|[1-9][0-9]?)$')\

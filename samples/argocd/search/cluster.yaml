@@ -10,12 +10,6 @@ spec:
   # On empty volumes, the newest complete backup comes back before clients are served.
   restoreFrom:
     repositoryRef: {name: backups}
-  config:
-    # A search fails if a shard does not answer, and does not return fewer hits. So searches of a red index fail too.
-    search.default_allow_partial_results: false
-  update:
-    # No node gets a new version before the whole cluster is in a snapshot.
-    snapshotBeforeUpgrade: true
   nodePools:
     - name: all
       replicas: 3

@@ -97,6 +97,7 @@ public class ElasticCluster extends CustomResource<ElasticClusterSpec, ElasticCl
     static final String WAY_BACK = "(has(" + SNAPSHOT + ") && " + SNAPSHOT + ".state == 'Taken' ? '. Snapshot ' + "
             + SNAPSHOT + ".snapshot + ' in SnapshotRepository ' + " + SNAPSHOT + ".repository + ' has the data of ' + "
             + SNAPSHOT + ".from + ' from ' + " + SNAPSHOT + ".startedAt + (has(" + SNAPSHOT
+            + ".schedule) ? ', as far as your schedule saves it' : '') + (has(" + SNAPSHOT
             + ".message) ? '. It may not be usable: see status.upgradeSnapshot.message' : '') : '')"
             + " + '. See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
             + " and, for the Snapshots of all upgrades, kubectl get essnap -l shardwright.dev/before-upgrade-of'";

@@ -70,11 +70,11 @@ public record Update(
         TrialPolicy trial,
 
         @Reported
-        @JsonPropertyDescription("Whether a Snapshot of the whole cluster is taken before the first node gets a new"
-                + " version, which cannot be undone. It goes only to the repository of restoreFrom, or of an active"
-                + " SnapshotSchedule that excludes nothing. Not set: if that is not possible, the operator warns and upgrades without"
-                + " it. true: no node gets the new version without it. false: none is taken. The Snapshot stays until"
-                + " you delete it.")
+        @JsonPropertyDescription("Whether the first node gets a new version, which cannot be undone, only after a"
+                + " Snapshot has succeeded. Not set: yes, if the cluster has a writable SnapshotRepository. true: also"
+                + " without one, so the upgrade then waits. false: none is taken. The Snapshot has the whole cluster if"
+                + " restoreFrom or a SnapshotSchedule that excludes nothing names a repository, and otherwise what your"
+                + " schedule saves. It stays until you delete it.")
         Boolean snapshotBeforeUpgrade,
 
         @Reported

@@ -28,6 +28,10 @@ public record UpgradeSnapshotStatus(
         @Size(max = 253) @JsonPropertyDescription("The name of its SnapshotRepository.")
         String repository,
 
+        @JsonPropertyDescription(
+                "The SnapshotSchedule that saves the same part of the cluster. Absent if the snapshot has the whole cluster.")
+        String schedule,
+
         @Size(max = 300) @JsonPropertyDescription("The name of the snapshot in the repository.")
         String snapshot,
 

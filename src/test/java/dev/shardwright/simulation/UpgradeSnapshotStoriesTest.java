@@ -127,10 +127,11 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
-    @Test
-    void requiredSnapshotIsRepeatedAfterFailuresAndAfterItsDeletion() {
+    @ParameterizedTest
+    @ValueSource(strings = {REQUIRED, NOT_SET})
+    void snapshotIsRepeatedAfterFailuresAndAfterItsDeletion(String update) {
         story(d -> {
-            d.apply(upgrade(POOLS, REQUIRED));
+            d.apply(upgrade(POOLS, update));
             for (int attempt = 1; attempt <= 2; attempt++) {
                 awaitSnapshot(d, attempt);
                 end(d, "Partial");

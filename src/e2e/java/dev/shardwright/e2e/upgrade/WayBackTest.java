@@ -75,9 +75,9 @@ class WayBackTest {
         addUsers();
 
         rehearse();
-        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("no Snapshot is taken first"));
+        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("the upgrade waits for a Snapshot"));
         page.run("{\"name\": \"backups\"}");
-        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("a Snapshot of the whole cluster is taken"));
+        assertThat(previewOfUpgrade()).anyMatch(note -> note.contains("before a Snapshot of the whole cluster"));
         upgradeWithEviction();
         Waiting.until("the upgrade of Kibana", SOON, kibana::state, () -> kibana.version()
                 .equals(Optional.of(AVAILABLE.major(9))));

@@ -44,8 +44,7 @@ public enum UpgradeSnapshotScope {
     public List<SnapshotRepository> allowed(
             List<SnapshotRepository> repositories, Optional<RestoreFrom> from, List<SnapshotSchedule> schedules) {
         List<String> scheduled = schedules.stream()
-                .filter(schedule ->
-                        !schedule.isMarkedForDeletion() && !schedule.getSpec().suspend())
+                .filter(UpgradeSnapshotScope::isActive)
                 .map(schedule -> schedule.getSpec().template().spec())
                 .filter(this::isSavedBy)
                 .map(spec -> spec.repositoryRef().name())
@@ -57,6 +56,11 @@ public enum UpgradeSnapshotScope {
                         scheduled.contains(repository.getMetadata().getName()) || isForRecovery.test(repository))
                 .sorted(Comparator.comparing(isForRecovery.negate()::test))
                 .toList();
+    }
+
+    /** Only such a schedule shows what the user wants in its repository today. */
+    public static boolean isActive(SnapshotSchedule schedule) {
+        return !schedule.isMarkedForDeletion() && !schedule.getSpec().suspend();
     }
 
     /** Whether a Snapshot saves all of this, in one of the repositories of the cluster. Its name proves nothing. */

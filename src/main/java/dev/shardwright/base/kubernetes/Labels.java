@@ -133,6 +133,9 @@ public final class Labels {
     /** Annotation on that Snapshot: the version after the upgrade. */
     public static final String UPGRADE_TO = Names.GROUP + "/upgrade-to";
 
+    /** Annotation on that Snapshot, if it lacks a part of the cluster: the SnapshotSchedule that saves the same. */
+    public static final String UPGRADE_SCHEDULE = Names.GROUP + "/upgrade-schedule";
+
     /** On objects of a SnapshotSchedule: its name. */
     public static final String SCHEDULE = Names.GROUP + "/schedule";
 

@@ -26,7 +26,7 @@ public final class UpgradeFindings {
                     .map(status -> Finding.now(
                             ConditionReason.UpgradeBlocked,
                             Finding.CLUSTER,
-                            (isRequired(report) ? FIELD + " is true, and " : "") + "the upgrade to " + status.to()
+                            (isDemanded(report) ? FIELD + " is true, and " : "") + "the upgrade to " + status.to()
                                     + " has no snapshot: " + cause(status)
                                     + wayOut(report, status) + ". To upgrade without a way back, set "
                                     + FIELD + ": false" + exposure(report, status) + PAGE));
@@ -59,7 +59,7 @@ public final class UpgradeFindings {
                 : Optional.empty();
     }
 
-    private static boolean isRequired(ReconcileResult report) {
+    private static boolean isDemanded(ReconcileResult report) {
         return Boolean.TRUE.equals(report.cluster().getSpec().update().snapshotBeforeUpgrade());
     }
 

@@ -205,7 +205,7 @@ public final class CatalogEntry {
     /** The new version, if the operator has taken it before an upgrade of Elasticsearch. */
     public Optional<String> beforeUpgradeTo() {
         Matcher name = NAME_BEFORE_UPGRADE.matcher(SnapshotMetadata.resourceName(name()));
-        return isOfCluster() && name.matches() ? Optional.of(name.group(1)) : Optional.empty();
+        return (isOfCluster() || hasOnlyExclusions()) && name.matches() ? Optional.of(name.group(1)) : Optional.empty();
     }
 
     /** The global state and the features that it has, in words. */

@@ -165,7 +165,8 @@ class ManifestMistakesTest {
                 + resource(
                         "IndexLifecycle",
                         "m",
-                        OF_SEARCH + "indices: [b-*], rules: {deleteAfter: 9d}, requireSnapshot: {scheduleName: s}")
+                        OF_SEARCH
+                                + "indices: [b-*], rules: {deleteAfter: 9d}, requireSnapshot: {scheduleName: s, proof: false}")
                 + "---\n"
                 + CLUSTER.replace("search", "other");
 
@@ -191,13 +192,16 @@ class ManifestMistakesTest {
     }
 
     @Test
-    void partialResultsAreDecidedInConfigOrInAContentOfTheCluster() {
-        String setting = "{search: {default_allow_partial_results: true}}";
-        String content = resource("ClusterContent", "c", OF_SEARCH + "clusterSettings: " + setting);
+    void onlyAProofThatIsTurnedOffGetsAWarning() {
+        String lifecycle = resource(
+                "IndexLifecycle",
+                "l",
+                OF_SEARCH
+                        + "indices: [a-*], rules: {deleteAfter: 1y}, requireSnapshot: {scheduleName: s, proof: false}");
 
-        assertThat(check(cluster("config: " + setting)).output()).doesNotContain("[PartialSearchResults]");
-        assertThat(check(CLUSTER + content).output()).doesNotContain("[PartialSearchResults]");
-        assertThat(check(CLUSTER.replace("search", "other") + content).output()).contains("[PartialSearchResults]");
+        assertThat(check(CLUSTER + lifecycle).output()).contains("[DeletionWithoutProof]");
+        assertThat(check(CLUSTER + lifecycle.replace(", proof: false", "")).output())
+                .doesNotContain("[DeletionWithoutProof]");
     }
 
     @Test
@@ -206,8 +210,6 @@ class ManifestMistakesTest {
 
         CommandRun run = check(cluster(
                         "placement: {spread: Required, zoneKey: topology.kubernetes.io/zone}",
-                        "update: {snapshotBeforeUpgrade: true}",
-                        "config: {search.default_allow_partial_results: false}",
                         "restoreFrom: {repositoryRef: {name: r}}")
                 + REPOSITORY
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *', " + drill));

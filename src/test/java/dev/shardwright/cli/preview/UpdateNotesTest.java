@@ -1,6 +1,5 @@
 package dev.shardwright.cli.preview;
 
-import static dev.shardwright.cli.preview.PreviewFiles.check;
 import static dev.shardwright.cli.preview.PreviewFiles.cluster;
 import static dev.shardwright.cli.preview.PreviewFiles.compare;
 import static dev.shardwright.cli.preview.PreviewFiles.resource;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UpdateNotesTest {
     @TempDir
@@ -19,7 +19,7 @@ class UpdateNotesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', false, the upgrade goes on without it",
+        "'', false, no node is upgraded before a Snapshot of the whole cluster",
         "'', true, no Snapshot is taken first: no writable SnapshotRepository",
         "snapshotBeforeUpgrade: true, false, no node is upgraded before a Snapshot",
         "snapshotBeforeUpgrade: true, true, the upgrade waits",
@@ -38,8 +38,8 @@ class UpdateNotesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', the upgrade goes on without a Snapshot", "snapshotBeforeUpgrade: true, the upgrade stalls"})
-    void repositoryThatComesWithTheUpgradeMayNeverGetReady(String update, String expected) {
+    @ValueSource(strings = {"", "snapshotBeforeUpgrade: true"})
+    void repositoryThatComesWithTheUpgradeMayNeverGetReady(String update) {
         String old = cluster("update: {" + update + "}") + schedule("");
         String repository = resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
         String readOnly = repository.replace("gcs:", "readOnly: true, gcs:").replace("{name: r}", "{name: old}");
@@ -47,39 +47,30 @@ class UpdateNotesTest {
             assertThat(compare(folder, before, before.replace("9.5.3", "9.5.4") + repository)
                             .output()
                             .replaceAll("\\s+", " "))
-                    .contains(expected, "Apply the repository in an earlier change")
+                    .contains("the upgrade stalls", "Apply the repository in an earlier change")
                     .doesNotContain("is taken first");
         }
     }
 
-    @Test
-    void saysThatARepositoryForAPartGetsNoSnapshot() {
-        String old = cluster()
-                + schedule("indices: [catalog]")
-                + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
-        assertThat(output(old, "9.5.3", "9.5.4"))
-                .contains("no Snapshot is taken first", "spec.restoreFrom: {repositoryRef: {name: r}}");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                                      | indices: [catalog]        | true
-            ''                                      | 'indices: ["*", -logs-*]' | true
-            ''                                      | includeGlobalState: false | true
-            ''                                      | featureStates: [kibana]   | true
-            ''                                      | ''                        | false
-            restoreFrom: {repositoryRef: {name: r}} | indices: [catalog]        | false
-            update: {snapshotBeforeUpgrade: false}  | indices: [catalog]        | false
+            ''                                      | indices: [catalog]        | what SnapshotSchedule nightly saves
+            ''                                      | 'indices: ["*", -logs-*]' | what SnapshotSchedule nightly saves
+            ''                                      | includeGlobalState: false | what SnapshotSchedule nightly saves
+            restoreFrom: {repositoryRef: {name: r}} | indices: [catalog]        | the whole cluster
             """)
-    void warnsBeforeAnyUpgradeIfNoRepositoryMayGetTheSnapshot(String field, String selection, boolean warns) {
-        String files = (field.isEmpty() ? cluster() : cluster(field))
+    void saysWhatTheSnapshotSaves(String field, String selection, String expected) {
+        String old = (field.isEmpty() ? cluster() : cluster(field))
                 + schedule(selection)
                 + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
-        String output = check(files).output().replaceAll("\\s+", " ");
-        assertThat(output).contains("[UpgradeWithoutSnapshot]");
-        assertThat(output.contains("spec.restoreFrom: {repositoryRef: {name: r}}"))
-                .as(output)
-                .isEqualTo(warns);
+        assertThat(output(old, "9.5.3", "9.5.4")).contains("before a Snapshot of " + expected);
+    }
+
+    @Test
+    void saysThatAnUpgradeWaitsIfNothingNamesTheRepository() {
+        String old = cluster() + resource("SnapshotRepository", "r", "clusterRef: {name: search}, gcs: {bucket: abc}");
+        assertThat(output(old, "9.5.3", "9.5.4"))
+                .contains("the upgrade waits", "spec.restoreFrom: {repositoryRef: {name: r}}");
     }
 
     @Test

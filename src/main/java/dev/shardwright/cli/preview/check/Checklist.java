@@ -1,23 +1,18 @@
 package dev.shardwright.cli.preview.check;
 
-import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpService;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.Placement;
 import dev.shardwright.api.RepositoryRef;
-import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.base.integrity.UpgradeSnapshotRule;
 import dev.shardwright.base.kubernetes.Quantities;
-import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.Resources;
-import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.resources.pod.Heap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -66,7 +61,6 @@ public enum Checklist {
             (cluster, all) -> cluster.getSpec().restoreFrom() == null
                     && !schedules(cluster, all).isEmpty(),
             "spec.restoreFrom: after the loss of its volumes, the cluster would come back empty. Name its repository")),
-    UpgradeWithoutSnapshot(Checklist::upgradeWithoutSnapshot),
     SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
@@ -75,12 +69,8 @@ public enum Checklist {
             IndexLifecycleSpec::allowDeletionWithoutSnapshot,
             "spec.allowDeletionWithoutSnapshot: deleted indices cannot be restored. Use requireSnapshot")),
     DeletionWithoutProof(deletion(
-            spec -> spec.requireSnapshot() != null && !spec.requireSnapshot().proof(),
-            "spec.requireSnapshot.proof: an index is deleted although its snapshot was never read. Set it to true")),
-    PartialSearchResults(cluster(
-            Checklist::allowsPartialResultsByDefault,
-            "spec.config: while a node stops, a search can lack hits and still have the status 200. Set"
-                    + " search.default_allow_partial_results: false. Searches of a red index then fail too")),
+            spec -> spec.requireSnapshot() != null && !spec.requireSnapshot().readsBack(),
+            "spec.requireSnapshot.proof: an index is deleted although its snapshot was never read. Remove it")),
     NoTls(spec(
             spec -> spec.http().tls().disabled(),
             "spec.http.tls.disabled: passwords and documents are sent without encryption. Remove it")),
@@ -210,37 +200,6 @@ public enum Checklist {
     private static boolean forbidsDisruption(Map<?, ?> annotations) {
         Object value = annotations.get(DO_NOT_DISRUPT);
         return value != null && !value.equals("false");
-    }
-
-    /** The value true is a decision too. */
-    private static boolean allowsPartialResultsByDefault(ElasticCluster cluster, Resources all) {
-        Predicate<Map<String, Object>> decides =
-                settings -> YmlSettings.flatten(settings).containsKey("search.default_allow_partial_results");
-        ClusterRef name = new ClusterRef(cluster.getMetadata().getName());
-        return !decides.test(cluster.getSpec().config())
-                && !cluster.getSpec().nodePools().stream().map(NodePool::config).allMatch(decides)
-                && all.beside(ClusterContent.class, cluster).stream()
-                        .map(ClusterContent::getSpec)
-                        .noneMatch(content ->
-                                name.equals(content.clusterRef()) && decides.test(content.clusterSettings()));
-    }
-
-    /** While no repository may get the snapshot, the value true alone would only block the upgrade. */
-    private static List<String> upgradeWithoutSnapshot(HasMetadata resource, Resources all) {
-        if (!(resource instanceof ElasticCluster cluster)
-                || Boolean.TRUE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())) {
-            return List.of();
-        }
-        UpgradeSnapshots snapshots =
-                new UpgradeSnapshots(all.repositories(cluster), List.of(), all.beside(SnapshotSchedule.class, cluster));
-        if (cluster.getSpec().update().snapshotBeforeUpgrade() == null
-                && snapshots.choice(cluster) instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
-            return List.of("the next upgrade begins without a snapshot, and cannot be undone: "
-                    + UpgradeSnapshots.whyNotAllowed(writable));
-        }
-        return List.of(
-                "spec.update.snapshotBeforeUpgrade: an upgrade can begin without a snapshot, and cannot be undone."
-                        + " Set it to true");
     }
 
     private static boolean lacksDrill(ElasticCluster cluster, Resources all) {

@@ -41,10 +41,9 @@ public final class UpdateNotes {
 
     private static String snapshot(
             ElasticCluster cluster, List<SnapshotRepository> earlier, UpgradeSnapshots snapshots) {
-        Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
         String none =
-                Boolean.TRUE.equals(wanted) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
-        if (Boolean.FALSE.equals(wanted)) {
+                snapshots.isRequired(cluster) ? "the upgrade waits for a Snapshot: " : "no Snapshot is taken first: ";
+        if (Boolean.FALSE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())) {
             return none + "spec.update.snapshotBeforeUpgrade is false";
         }
         UpgradeSnapshotRule choice = snapshots.choice(cluster);
@@ -56,15 +55,16 @@ public final class UpdateNotes {
         }
         if (earlier.stream().allMatch(repository -> repository.getSpec().readOnly())) {
             return "the cluster has no writable SnapshotRepository yet. If the new one needs keys, a certificate authority"
-                    + " or a volume on the nodes, "
-                    + (wanted == null ? "the upgrade goes on without a Snapshot" : "the upgrade stalls")
-                    + ". Apply the repository in an earlier change";
+                    + " or a volume on the nodes, the upgrade stalls. Apply the repository in an earlier change";
         }
         if (choice instanceof UpgradeSnapshotRule.Unusable(String why) && !snapshots.awaitsRepository(cluster)) {
             return none + why;
         }
-        return wanted == null
-                ? "a Snapshot of the whole cluster is taken first. If its repository is not ready, or it fails, the upgrade goes on without it"
-                : "no node is upgraded before a Snapshot of the whole cluster has succeeded";
+        return "no node is upgraded before a Snapshot of "
+                + snapshots
+                        .schedule(cluster)
+                        .map(schedule -> "what SnapshotSchedule " + schedule + " saves")
+                        .orElse("the whole cluster")
+                + " has succeeded";
     }
 }

@@ -47,6 +47,7 @@ final class LastUpgrade {
                         .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository "
                                 + status.repository()
                                 + " has the data of " + status.from() + " from " + status.startedAt()
+                                + (status.schedule() == null ? "" : ", as far as your schedule saves it")
                                 + (status.message() == null ? "" : ". It may not be usable: " + status.message()))
                         .orElse("")
                 + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"

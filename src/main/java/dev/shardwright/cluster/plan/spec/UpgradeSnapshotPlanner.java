@@ -33,15 +33,10 @@ public final class UpgradeSnapshotPlanner {
     /** If no node has the new version this long after a result, there is a new attempt. */
     private static final Duration VALID = Duration.ofHours(1);
 
-    /** The attempts for a snapshot that is not required. The first can fail because a pod was evicted. */
-    private static final int OPTIONAL_ATTEMPTS = 2;
-
     /** The minutes after each failure. The last value is repeated. */
     private static final List<Integer> PAUSES = List.of(1, 4, 16, 60, 360);
 
     private static final Duration RECHECK = Duration.ofSeconds(30);
-
-    private static final String CREATING = "its Snapshot is being created";
 
     private final PlanContext s;
     private final UpgradeSnapshots snapshots;
@@ -83,11 +78,14 @@ public final class UpgradeSnapshotPlanner {
                     ? UpgradeHold.reporting(stored)
                     : withoutClock(skipped("spec.update.snapshotBeforeUpgrade is false"));
         }
-        // An upgrade that another rule blocks for days must not take a snapshot every hour.
+        // With that template, each eviction upgrades a node. So the upgrade has begun, and it finishes.
         boolean hasTemplate = s.seen().versions().contains(upgrade.to().toString());
-        boolean isDecided = was(State.Taken) || (was(State.Skipped) && !isRequired() && hasTemplate);
+        if (was(State.Skipped) && hasTemplate && !isDemanded()) {
+            return UpgradeHold.reporting(stored);
+        }
+        // An upgrade that another rule blocks for days must not take a snapshot every hour.
         boolean isBlocked = !startsPod.getAsBoolean();
-        UpgradeHold result = isDecided && isBlocked ? UpgradeHold.reporting(stored) : next();
+        UpgradeHold result = was(State.Taken) && isBlocked ? UpgradeHold.reporting(stored) : next();
         return isBlocked && !hasTemplate && result.status().orElseThrow().state() == State.Taken
                 ? result.untilFirstNode()
                 : result;
@@ -173,9 +171,6 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private UpgradeHold retry(Snapshot failed, String why) {
-        if (!isRequired() && attempts.size() >= OPTIONAL_ATTEMPTS && !snapshots.hasUntried(s.cluster(), attempts)) {
-            return skipped(why);
-        }
         Instant due = end(failed)
                 .orElse(Timestamps.created(failed))
                 .plus(Duration.ofMinutes(PAUSES.get(Math.min(attempts.size(), PAUSES.size()) - 1)));
@@ -190,10 +185,10 @@ public final class UpgradeSnapshotPlanner {
     private UpgradeHold start(Instant due) {
         UpgradeSnapshotRule choice = snapshots.choice(s.cluster(), attempts);
         Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.allowed(s.cluster()));
-        // An optional snapshot is given up only at its turn, because the obstacle can end until then.
+        // By default, an obstacle counts only at the turn of the snapshot, because it can end until then.
         if (obstacle.filter(SnapshotObstacle::lasts).isPresent()
                 && (isNextStep()
-                        || isRequired()
+                        || isDemanded()
                         || choice instanceof UpgradeSnapshotRule.NoRepository
                         || choice instanceof UpgradeSnapshotRule.NotAllowed)) {
             return withoutClock(impossible(obstacle.get().message()));
@@ -202,20 +197,20 @@ public final class UpgradeSnapshotPlanner {
             return withoutClock(
                     result(status(State.Pending, "it is taken when the nodes run, and the upgrade can start")));
         }
-        boolean isLate = s.now().isAfter(due.plus(UNKNOWN))
-                && !SnapshotObstacle.isUnasked(s)
-                && !(obstacle.isPresent() && SnapshotObstacle.isComingUp(s));
         if (obstacle.isPresent()) {
+            boolean isLate = s.now().isAfter(due.plus(UNKNOWN))
+                    && !SnapshotObstacle.isUnasked(s)
+                    && !SnapshotObstacle.isComingUp(s);
             return isLate
                     ? impossible(obstacle.get().message())
                     : waiting(obstacle.get().message());
         }
-        return create(((UpgradeSnapshotRule.Take) choice).repository(), isLate);
+        return create(((UpgradeSnapshotRule.Take) choice).repository());
     }
 
     /** A status with a repository and without a name shows that the creation was tried. */
-    private UpgradeHold create(String repository, boolean isLate) {
-        UpgradeSnapshotStatus status = status(State.Pending, CREATING).toBuilder()
+    private UpgradeHold create(String repository) {
+        UpgradeSnapshotStatus status = status(State.Pending, "its Snapshot is being created").toBuilder()
                 .name(null)
                 .repository(repository)
                 .build();
@@ -225,25 +220,11 @@ public final class UpgradeSnapshotPlanner {
                     + ShortList.of(taken, 3);
             return hold(status.toBuilder().message(Conditions.shortened(why)).build(), true, Optional.empty());
         }
-        if (isLate && !isRequired() && taken.isEmpty()) {
-            return !wasCreationTried()
-                    ? renewal()
-                    : result(status.toBuilder()
-                            .state(State.Skipped)
-                            .message("the API server has not accepted its Snapshot")
-                            .build());
-        }
         if (since.isEmpty()) {
             return hold(status, false, Optional.empty());
         }
         return hold(
                 status, false, s.bootstrap().uuid().map(uuid -> snapshots.next(s.cluster(), uuid, status, repository)));
-    }
-
-    private boolean wasCreationTried() {
-        return stored.filter(last -> last.repository() != null && last.name() == null)
-                .filter(last -> last.state() == State.Skipped || CREATING.equals(last.message()))
-                .isPresent();
     }
 
     /** The later the snapshot is, the fewer writes it lacks. */
@@ -313,6 +294,10 @@ public final class UpgradeSnapshotPlanner {
     }
 
     private boolean isRequired() {
+        return snapshots.isRequired(s.cluster());
+    }
+
+    private boolean isDemanded() {
         return Boolean.TRUE.equals(s.cluster().getSpec().update().snapshotBeforeUpgrade());
     }
 

@@ -35,10 +35,41 @@ public record UpgradeSnapshots(
         this(repositories, all, List.of());
     }
 
-    /** The repositories that may get a snapshot of the whole cluster. That of spec.restoreFrom comes first. */
+    /** Whether an upgrade waits if its snapshot cannot be taken. By default, each cluster that can have backups does. */
+    public boolean isRequired(ElasticCluster cluster) {
+        Boolean wanted = cluster.getSpec().update().snapshotBeforeUpgrade();
+        return wanted == null ? !writable().isEmpty() : wanted;
+    }
+
+    /** The repositories that may get the snapshot, the preferred one first. */
     List<SnapshotRepository> allowed(ElasticCluster cluster) {
+        List<ScheduledSelection> selections = selections(cluster);
+        return selections.isEmpty()
+                ? forWholeCluster(cluster)
+                : selections.stream()
+                        .flatMap(selection -> repositories.stream().filter(selection::writesTo))
+                        .distinct()
+                        .toList();
+    }
+
+    /** The SnapshotSchedule whose selection the snapshot has; empty if it has the whole cluster. */
+    public Optional<String> schedule(ElasticCluster cluster) {
+        return selections(cluster).stream().findFirst().map(ScheduledSelection::schedule);
+    }
+
+    private List<ScheduledSelection> selections(ElasticCluster cluster) {
+        return forWholeCluster(cluster).isEmpty() ? ScheduledSelection.widest(schedules, writable()) : List.of();
+    }
+
+    private List<SnapshotRepository> forWholeCluster(ElasticCluster cluster) {
         return UpgradeSnapshotScope.CLUSTER.allowed(
-                repositories, Optional.ofNullable(cluster.getSpec().restoreFrom()), schedules);
+                writable(), Optional.ofNullable(cluster.getSpec().restoreFrom()), schedules);
+    }
+
+    private List<SnapshotRepository> writable() {
+        return repositories.stream()
+                .filter(repository -> !repository.getSpec().readOnly())
+                .toList();
     }
 
     /** Where the first attempt would go now. */
@@ -69,10 +100,10 @@ public record UpgradeSnapshots(
 
     /** Why a cluster with these writable repositories gets no snapshot, and the edit that changes it. */
     public static String whyNotAllowed(List<String> writable) {
-        return "no writable SnapshotRepository is meant for the whole cluster, by spec.restoreFrom or by an active"
-                + " SnapshotSchedule that excludes nothing. If those who can read "
-                + (writable.size() == 1 ? writable.getFirst() : "one of " + ShortList.of(writable, 5))
-                + " may see all documents and password hashes, give it such a schedule, or set spec.restoreFrom: {repositoryRef: {name: "
+        return "no active SnapshotSchedule writes to "
+                + ShortList.of(writable, 5)
+                + ", so it is not known what may be saved there. Add or resume one. Or, if those who can read the"
+                + " repository may see all documents and password hashes, set spec.restoreFrom: {repositoryRef: {name: "
                 + (writable.size() == 1 ? writable.getFirst() : "<its name>") + "}}";
     }
 
@@ -114,7 +145,9 @@ public record UpgradeSnapshots(
         boolean isRecorded = repositoryOf(snapshot).equals(status.repository());
         return isWatched(snapshot)
                 && UpgradeSnapshotScope.isNewAndLasting(snapshot)
-                && UpgradeSnapshotScope.CLUSTER.isSavedBy(snapshot, isRecorded ? repositories : allowed(cluster));
+                && (UpgradeSnapshotScope.CLUSTER.isSavedBy(
+                                snapshot, isRecorded ? repositories : forWholeCluster(cluster))
+                        || selections(cluster).stream().anyMatch(one -> one.isSavedBy(snapshot.getSpec())));
     }
 
     private static boolean isWatched(Snapshot snapshot) {
@@ -138,7 +171,8 @@ public record UpgradeSnapshots(
     Stream<UpgradeSnapshotStatus> takenOf(String uuid) {
         return all.reversed().stream()
                 .filter(snapshot -> Conditions.isTrue(snapshot, "Succeeded") && isOf(uuid, snapshot))
-                .filter(snapshot -> UpgradeSnapshotScope.CLUSTER.isSavedBy(snapshot, repositories))
+                .filter(snapshot -> UpgradeSnapshotScope.CLUSTER.isSavedBy(snapshot, repositories)
+                        || scheduleOf(snapshot).isPresent())
                 .map(snapshot -> describe(snapshot, UpgradeSnapshotStatus.State.Taken)
                         .from(Labels.annotation(snapshot, Labels.UPGRADE_FROM).orElse(null))
                         .to(Labels.annotation(snapshot, Labels.UPGRADE_TO).orElse(null))
@@ -169,12 +203,17 @@ public record UpgradeSnapshots(
                 .state(state)
                 .name(snapshot.getMetadata().getName())
                 .repository(snapshot.getSpec().repositoryRef().name())
+                .schedule(scheduleOf(snapshot).orElse(null))
                 .snapshot(status.snapshot())
                 .startedAt(status.startedAt())
                 .finishedAt(status.finishedAt());
     }
 
-    /** The next attempt, of the whole cluster. It gets no labels of the cluster: Argo CD could prune it by them. */
+    private static Optional<String> scheduleOf(Snapshot snapshot) {
+        return Labels.annotation(snapshot, Labels.UPGRADE_SCHEDULE);
+    }
+
+    /** The next attempt. It gets no labels of the cluster: Argo CD could prune it by them. */
     public Snapshot next(ElasticCluster cluster, String uuid, UpgradeSnapshotStatus status, String repository) {
         String first = firstName(cluster, status);
         List<String> used =
@@ -192,7 +231,13 @@ public record UpgradeSnapshots(
                 .addToAnnotations(Labels.UPGRADE_FROM, status.from())
                 .addToAnnotations(Labels.UPGRADE_TO, status.to())
                 .build());
-        snapshot.setSpec(UpgradeSnapshotScope.CLUSTER.spec(repository));
+        Optional<ScheduledSelection> selection = selections(cluster).stream()
+                .filter(one -> one.repository().equals(repository))
+                .findFirst();
+        selection.ifPresent(
+                one -> snapshot.getMetadata().getAnnotations().put(Labels.UPGRADE_SCHEDULE, one.schedule()));
+        snapshot.setSpec(
+                selection.map(ScheduledSelection::spec).orElseGet(() -> UpgradeSnapshotScope.CLUSTER.spec(repository)));
         return snapshot;
     }
 

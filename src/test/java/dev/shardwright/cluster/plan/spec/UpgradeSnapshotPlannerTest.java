@@ -17,6 +17,7 @@ import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.api.snapshot.SnapshotStatus;
@@ -57,6 +58,7 @@ class UpgradeSnapshotPlannerTest {
     private static final String OLD = "8.19.4";
     private static final String NEW = "8.19.21";
     private static final String REQUIRED = "update: {snapshotBeforeUpgrade: true}";
+    private static final String OFF = "update: {snapshotBeforeUpgrade: false}";
 
     private final List<Snapshot> snapshots = new ArrayList<>();
     private List<SnapshotRepository> repositories = List.of(repository("backups", READY));
@@ -101,9 +103,6 @@ class UpgradeSnapshotPlannerTest {
     void repositoryThatGetsOnlyAPartNeverGetsTheWholeCluster(String selection) {
         SnapshotRepository partner = repository("partner", READY);
         schedules = List.of(schedule("partner", selection), schedule("backups", "indices: ['*']"));
-        repositories = List.of(partner);
-        assertImpossible(upgrade(), "spec.restoreFrom: {repositoryRef: {name: partner}}");
-
         repositories = List.of(partner, repository("backups", "{type: Stalled, status: 'True'}"));
         assertImpossible(upgrade(), "SnapshotRepository backups");
         assertThat(snapshots).isEmpty();
@@ -115,6 +114,99 @@ class UpgradeSnapshotPlannerTest {
         stall(snapshots.getLast());
         assertImpossible(upgrade(), "is stalled");
         assertThat(repositoriesOfAttempts()).containsExactly("backups", "backups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "indices: ['*', '-cache-*']",
+                "indices: [catalog], ignoreUnavailable: true, samples: 5",
+                "includeGlobalState: false",
+                "featureStates: [kibana]"
+            })
+    void withoutAPlaceForTheWholeClusterItSavesWhatTheScheduleSaves(String selection) {
+        schedules = List.of(schedule("backups", selection));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(snapshots)
+                .extracting(Snapshot::getSpec)
+                .containsExactly(schedules.getFirst().getSpec().template().spec());
+
+        end(snapshots.getLast(), "Failed", NOW.minusSeconds(61));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(snapshots.get(1).getSpec()).isEqualTo(snapshots.getFirst().getSpec());
+        end(snapshots.getLast(), "Completed", NOW);
+        assertThat(settle(upgrade()).upgrade().holds()).isFalse();
+        assertThat(status.state()).isEqualTo(State.Taken);
+        assertThat(status.schedule()).isEqualTo("nightly");
+
+        UpgradeSnapshotStatus taken = status;
+        status = null;
+        schedules = List.of();
+        settle(upgrade().version(NEW, NEW));
+        assertThat(status.name()).as("after the loss of the status").isEqualTo(taken.name());
+        assertThat(settle(upgrade().version(NEW, OLD)).problems().getFirst().message())
+                .contains("as far as your schedule saves it");
+    }
+
+    @Test
+    void snapshotOfAScheduleIsCompleteAndOutlivesItsResource() {
+        schedules = List.of(schedule("backups", "indices: [catalog], partial: true, deletionPolicy: Delete"));
+        settle(upgrade());
+        assertThat(snapshots.getLast().getSpec().partial()).isFalse();
+        assertThat(snapshots.getLast().getSpec().deletionPolicy()).isNull();
+    }
+
+    @Test
+    void exportDoesNotStandInForTheBackup() {
+        SnapshotRepository partner = repository("partner", READY);
+        schedules =
+                List.of(schedule("partner", "indices: [catalog]"), schedule("backups", "indices: ['*', '-logs-*']"));
+        repositories = List.of(partner, repository("backups", "{type: Stalled, status: 'True'}"));
+        assertImpossible(upgrade(), "SnapshotRepository backups");
+        assertThat(snapshots).isEmpty();
+
+        repositories = List.of(partner, repository("backups", READY));
+        settle(upgrade());
+        assertThat(repositoriesOfAttempts()).containsExactly("backups");
+    }
+
+    @Test
+    void scheduleWithTheSameSelectionGetsTheNextAttempt() {
+        repositories = List.of(repository("backups", READY), repository("spare", READY));
+        schedules = List.of(schedule("backups", "indices: [a]"), schedule("spare", "indices: [a]"));
+        settle(upgrade());
+        end(snapshots.getLast(), "Failed", NOW.minusSeconds(61));
+        settle(upgrade());
+        assertThat(repositoriesOfAttempts()).containsExactly("backups", "spare");
+    }
+
+    @Test
+    void snapshotThatSavesLessThanTheScheduleDecidesNothing() {
+        schedules = List.of(schedule("backups", "indices: ['*', '-logs-*']"));
+        reconcile(upgrade());
+        end(forge(withSpec("repositoryRef: {name: backups}, indices: [tiny]")), "Completed", NOW);
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(snapshots).hasSize(2);
+    }
+
+    /** An earlier release has skipped the snapshot, or the user has turned it off for a moment. */
+    @Test
+    void upgradeThatHasBegunWithoutASnapshotFinishes() {
+        repositories = List.of(repository("backups", "{type: Stalled, status: 'True'}"));
+        Scene blocked = released().answers(a -> a.shards("logs/0: es-data-0", "logs/1: es-data-1"));
+        for (Scene begun : List.of(released(), blocked, released().current("es-data-1"))) {
+            settle(upgrade().with(OFF));
+            assertThat(settle(begun).upgrade().holds()).isFalse();
+            assertThat(status.state()).isEqualTo(State.Skipped);
+        }
+        assertThat(snapshots).isEmpty();
+    }
+
+    @Test
+    void skippedSnapshotCountsOnlyAfterAStatefulSetHasTheVersion() {
+        settle(upgrade().with(OFF));
+        assertThat(settle(upgrade()).upgrade().holds()).isTrue();
+        assertThat(snapshots).hasSize(1);
     }
 
     @Test
@@ -256,16 +348,34 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @Test
+    void falseEndsTheWaitForABrokenBucket() {
+        repositories = List.of(repository("backups", "{type: Stalled, status: 'True'}"));
+        assertImpossible(upgrade(), "SnapshotRepository backups");
+        assertThat(reconcile(upgrade().with(OFF)).pools())
+                .anyMatch(target -> target.pool().isPresent());
+    }
+
+    @Test
     void falseTakesNone() {
-        settle(upgrade().with("update: {snapshotBeforeUpgrade: false}"));
+        settle(upgrade().with(OFF));
         assertThat(status.state()).isEqualTo(State.Skipped);
         assertThat(snapshots).isEmpty();
     }
 
     @Test
-    void isImpossibleWithoutARepository() {
-        repositories = List.of();
-        assertImpossible(upgrade(), "no writable SnapshotRepository");
+    void clusterWithoutAWritableRepositoryWaitsOnlyOnRequest() {
+        SnapshotRepository readOnly = repository("backups", READY);
+        readOnly.setSpec(Serialization.unmarshal(
+                "clusterRef: {name: es}\nreadOnly: true\nfs: {location: /a}", SnapshotRepositorySpec.class));
+        for (List<SnapshotRepository> none : List.of(List.<SnapshotRepository>of(), List.of(readOnly))) {
+            repositories = none;
+            assertThat(settle(upgrade()).pools())
+                    .anyMatch(target -> target.pool().isPresent());
+            assertThat(status.state()).isEqualTo(State.Skipped);
+            assertThat(status.message()).contains("no writable SnapshotRepository");
+            assertThat(reconcile(upgrade().with(REQUIRED)).upgrade().needsUser())
+                    .isTrue();
+        }
     }
 
     @Test
@@ -317,15 +427,17 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @Test
-    void optionalSnapshotThatIsNeverCreatedIsGivenUp() {
+    void snapshotThatIsNeverCreatedHoldsTheUpgrade() {
         reconcile(upgrade());
         waitLong();
-        settle(upgrade());
-        assertThat(status.state()).isEqualTo(State.Skipped);
+        for (int i = 0; i < 4; i++) {
+            assertThat(reconcile(upgrade()).upgrade().holds()).isTrue();
+            snapshots.clear();
+        }
     }
 
     @Test
-    void optionalSnapshotIsRepeatedOnce() {
+    void failedSnapshotIsRepeatedAndNeverGivenUp() {
         settle(upgrade());
         end(snapshots.getLast(), "Partial", NOW.minusSeconds(61));
         assertThat(settle(upgrade()).upgrade().holds()).isTrue();
@@ -401,13 +513,14 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @Test
-    void snapshotThatHangsIsGivenUpAndDoesNotStartLater() {
+    void snapshotThatHangsNeedsAUserAndDoesNotStartLater() {
         settle(upgrade());
         snapshots
                 .getLast()
                 .getMetadata()
                 .setCreationTimestamp(NOW.minus(Duration.ofHours(13)).toString());
         assertImpossible(upgrade(), "has copied nothing");
+        settle(upgrade().with(OFF));
         assertThat(settle(released().current("es-data-1")).actions())
                 .contains(new KubernetesAction.CancelSnapshot(snapshots.getLast()));
         assertThat(status.state()).isEqualTo(State.Skipped);
@@ -427,7 +540,7 @@ class UpgradeSnapshotPlannerTest {
     }
 
     @Test
-    void snapshotThatStandsStillIsGivenUp() {
+    void snapshotThatStandsStillNeedsAUser() {
         startDaysAgo();
         assertImpossible(
                 RunningSnapshots.in(upgrade(), RunningSnapshots.snapshot("backups", "own", 0, 1, 0)),
@@ -467,7 +580,7 @@ class UpgradeSnapshotPlannerTest {
             status = null;
             reconcile(scene);
             waitLong();
-            assertThat(reconcile(scene).upgrade().holds()).isFalse();
+            assertThat(reconcile(scene).upgrade().needsUser()).isTrue();
         }
     }
 
@@ -518,17 +631,6 @@ class UpgradeSnapshotPlannerTest {
     void noNodeLeavesWhileItsReplacementIsHeld() {
         Scene replaced = upgrade().wants("master 3 master", "other 2 data").with("update: {maxSurge: 0}");
         assertThat(settle(replaced).nodes()).isNotEmpty().allMatch(node -> !node.passed(NodeRule.SnapshotNotTaken));
-    }
-
-    @Test
-    void secondAttemptThatIsNeverCreatedIsGivenUp() {
-        settle(upgrade());
-        end(snapshots.getLast(), "Partial", NOW.minusSeconds(61));
-        reconcile(upgrade());
-        snapshots.removeLast();
-        end(snapshots.getLast(), "Partial", NOW.minus(Duration.ofMinutes(12)));
-        settle(upgrade());
-        assertThat(status.state()).isEqualTo(State.Skipped);
     }
 
     @Test
@@ -597,17 +699,19 @@ class UpgradeSnapshotPlannerTest {
                 .build());
     }
 
+    /** The upgrade waits for a user, also without the field. */
     private void assertImpossible(Scene scene, String cause) {
-        assertThat(settle(scene).pools()).anyMatch(target -> target.pool().isPresent());
-        assertThat(status.state()).isEqualTo(State.Skipped);
+        Plan plan = settle(scene);
+        assertThat(status.state()).isEqualTo(State.Pending);
         assertThat(status.message()).contains(cause);
         assertThat(status.snapshot()).isNull();
-        UpgradeSnapshotStatus skipped = status;
-        Plan required = reconcile(scene.with(REQUIRED));
-        assertThat(required.upgrade().needsUser()).isTrue();
-        assertThat(required.waitsForUser()).isTrue();
-        assertThat(required.pools()).allMatch(target -> target.pool().isEmpty());
-        status = skipped;
+        UpgradeSnapshotStatus pending = status;
+        for (Plan held : List.of(plan, reconcile(scene.with(REQUIRED)))) {
+            assertThat(held.upgrade().needsUser()).isTrue();
+            assertThat(held.waitsForUser()).isTrue();
+            assertThat(held.pools()).allMatch(target -> target.pool().isEmpty());
+        }
+        status = pending;
     }
 
     private void succeed() {
