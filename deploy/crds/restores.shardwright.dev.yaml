@@ -254,7 +254,9 @@ spec:
                     \ The age of an index counts from its first creation or rollover,\
                     \ so that a policy may delete an old one minutes after the restore.\
                     \ Use Keep when this cluster replaces the one that took the snapshot.\
-                    \ Remove also disables the lifecycles of restored data streams."
+                    \ With Remove, the lifecycle of a data stream does not delete\
+                    \ them either. A restored data stream rolls over, so that its\
+                    \ new documents are managed as its template says."
                   enum:
                     - Keep
                     - Remove
@@ -510,6 +512,20 @@ spec:
                         type: array
                     type: object
                   type: array
+                lifecycles:
+                  description: "The restored indices and data streams that ILM or\
+                    \ a data stream lifecycle no longer manages, as it was at the\
+                    \ end of the Restore. Absent if there are none."
+                  properties:
+                    message:
+                      description: "What is not managed, and what goes on."
+                      type: string
+                    resume:
+                      description: "The command that resumes all of it. A lifecycle\
+                        \ can then delete old indices at once. For an external cluster,\
+                        \ the requests."
+                      type: string
+                  type: object
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer

@@ -64,7 +64,7 @@ import java.util.stream.Stream;
  * restart, and the allocation of shards are in {@code SimElasticsearch}: workflows never see them, and the planner never sees a
  * document.
  */
-public class FakeElasticsearch implements DataApi, FakeSwap {
+public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     public boolean runsPolicies = true;
     public boolean runsWatches = true;
 
@@ -112,6 +112,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap {
 
     /** Whether the user of the operator may read and write them. */
     public boolean allowsMarks = true;
+
+    /** The settings that the index template of each data stream gives a new index. */
+    public final Map<String, Map<String, String>> streamTemplates = new TreeMap<>();
 
     /** The names that each template reserves. */
     public final Map<String, List<String>> reservations = new TreeMap<>();

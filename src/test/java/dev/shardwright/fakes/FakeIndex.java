@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.index.Document;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,6 +78,9 @@ public final class FakeIndex {
     /** When an alias or a data stream got its next write index. */
     public Optional<Instant> rollover = Optional.empty();
 
+    /** Where ILM stands with it. */
+    public Optional<PolicyState> policyState = Optional.empty();
+
     /** Its policy in OpenSearch. */
     public Optional<String> policy = Optional.empty();
 
@@ -109,6 +113,7 @@ public final class FakeIndex {
         copy.feature = feature;
         copy.lacking = lacking;
         copy.failure = failure;
+        copy.policyState = policyState;
         return copy;
     }
 

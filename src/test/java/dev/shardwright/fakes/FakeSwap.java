@@ -45,6 +45,7 @@ public interface FakeSwap extends SwapApi {
         cluster().change("clones " + source);
         FakeIndex clone = cluster().add(from.copy(target, cluster().newId()));
         clone.aliases.clear();
+        clone.policyState = Optional.empty();
         clone.settings.put("index.number_of_replicas", "1");
         settings.forEach((key, value) -> clone.settings.compute(key, (same, inherited) -> value.orElse(null)));
         clone.hidden = clone.settings.containsKey("index.hidden");

@@ -120,7 +120,8 @@ public record RestoreSpec(
                         + " Elasticsearch does not delete or shrink them. Keep: they have those of the snapshot. The"
                         + " age of an index counts from its first creation or rollover, so that a policy may delete an"
                         + " old one minutes after the restore. Use Keep when this cluster replaces the one that took the"
-                        + " snapshot. Remove also disables the lifecycles of restored data streams.")
+                        + " snapshot. With Remove, the lifecycle of a data stream does not delete them either. A restored data stream"
+                        + " rolls over, so that its new documents are managed as its template says.")
         LifecyclePolicies lifecyclePolicies,
 
         @Reported
@@ -197,6 +198,10 @@ public record RestoreSpec(
         conflict = conflict == null ? Conflict.Fail : conflict;
         verification = verification == null ? Verification.Counts : verification;
         dryRun = Boolean.TRUE.equals(dryRun);
+    }
+
+    public boolean keepsPolicies() {
+        return lifecyclePolicies == LifecyclePolicies.Keep;
     }
 
     /** A restore that mounts mounted indices again. */

@@ -80,6 +80,10 @@ public record RestoreStatus(
                 + " indices. They stay until you delete them.")
         List<ReplacedIndex> replaced,
 
+        @JsonPropertyDescription("The restored indices and data streams that ILM or a data stream lifecycle no longer"
+                + " manages, as it was at the end of the Restore. Absent if there are none.")
+        Lifecycles lifecycles,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonPropertyDescription(
                 "For spec.restoreFrom: the settings of the lost cluster that would have kept its data from coming back."
@@ -148,6 +152,17 @@ public record RestoreStatus(
 
             @JsonPropertyDescription("Why _latest cannot choose it. Absent if it is usable.")
             String problem) {}
+
+    /** What a Restore has left unmanaged. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Lifecycles(
+            @JsonPropertyDescription("What is not managed, and what goes on.")
+            String message,
+
+            @JsonPropertyDescription(
+                    "The command that resumes all of it. A lifecycle can then delete old indices at once."
+                            + " For an external cluster, the requests.")
+            String resume) {}
 
     /** The sign that the chosen snapshot was taken after a deletion. */
     public record Fuller(

@@ -10,6 +10,7 @@ import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
+import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.replace.ConflictAdvice;
@@ -62,7 +63,9 @@ record ExistingIndices(RestoreRun at) {
                 .toList();
         return new RestoreRun.Checked(check.facts(), rest.with(rest.obstacles(), check.notes()))
                 .with(record.withIndices(record.names(), replacement.targets(), record.missing()))
-                .with(coverage -> coverage.replacement(replacement).warnings(warnings));
+                .with(coverage -> coverage.replacement(replacement)
+                        .warnings(warnings)
+                        .policies(ManagedBy.of(check.existing().values())));
     }
 
     private Set<String> red(Collection<IndexDetails> indices) {

@@ -67,6 +67,9 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
     @Override
     public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
         new TemporaryChanges(at.cluster()).setBack(record, () -> {
+            if (RestoreUse.isOfUser(at.restore())) {
+                new RestoredLifecycles(at, record).resume();
+            }
             if (hasSucceeded) {
                 waitForReplicas(at, record);
             }

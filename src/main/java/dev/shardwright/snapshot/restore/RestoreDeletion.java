@@ -61,6 +61,10 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                 if (!replaced.isEmpty()) {
                     leftBehind.accept(restore, at.commands().describe(replaced));
                 }
+                if (run.resource().getStatus().lifecycles() != null) {
+                    leftBehind.accept(
+                            restore, run.resource().getStatus().lifecycles().message());
+                }
             }
         });
     }

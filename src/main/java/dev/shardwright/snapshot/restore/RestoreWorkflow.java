@@ -21,6 +21,7 @@ import dev.shardwright.snapshot.restore.plan.MismatchFile;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
+import dev.shardwright.snapshot.restore.plan.RestoreUse;
 import dev.shardwright.snapshot.restore.plan.preflight.Comparison;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSelection;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -128,6 +129,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     private RestoreRecord disableLifecycles(RestoreRecord record) {
         RestoreRecord next = RestoredStreams.disableLifecycles(at(record).cluster(), record);
+        if (RestoreUse.isOfUser(run.resource()) && record.replacement().isEmpty()) {
+            new RestoredLifecycles(at(record), next).holdAges();
+        }
         return next.equals(record) ? record : at(record).save(next);
     }
 

@@ -104,23 +104,24 @@ public record TemporaryChanges(TargetCluster cluster) {
                 refusal(cluster.ask(api -> api.open(index.name()))).ifPresent(refusals::add);
             }
         }
-        alike.forEach((changes, names) -> {
-            for (int first = 0; first < names.size(); first += AT_ONCE) {
-                put(names.subList(first, Math.min(first + AT_ONCE, names.size())), changes, refusals);
-            }
-        });
+        alike.forEach((changes, names) -> refusals.addAll(put(names, changes).values()));
         return refusals.stream().findFirst();
     }
 
-    /** One index can be the cause of a refusal for all, so each then gets its own request. */
-    private void put(List<String> names, Map<String, Optional<String>> changes, List<ErrorResponse> refusals) {
-
-        if (names.size() == 1
-                || cluster.ask(api -> api.putSettingsOfAll(names, changes)) instanceof Outcome.Refused<Done>) {
-            for (String name : names) {
-                refusal(cluster.ask(api -> api.putSettings(name, changes))).ifPresent(refusals::add);
+    /** Returns the refusals by index. One index can be the cause of a refusal for all, so each then gets its own request. */
+    Map<String, ErrorResponse> put(List<String> indices, Map<String, Optional<String>> changes) {
+        Map<String, ErrorResponse> refusals = new LinkedHashMap<>();
+        for (int first = 0; first < indices.size(); first += AT_ONCE) {
+            List<String> names = indices.subList(first, Math.min(first + AT_ONCE, indices.size()));
+            if (names.size() == 1
+                    || cluster.ask(api -> api.putSettingsOfAll(names, changes)) instanceof Outcome.Refused<Done>) {
+                for (String name : names) {
+                    refusal(cluster.ask(api -> api.putSettings(name, changes)))
+                            .ifPresent(why -> refusals.put(name, why));
+                }
             }
         }
+        return refusals;
     }
 
     private static Optional<ErrorResponse> refusal(Outcome<Done> outcome) {

@@ -69,7 +69,7 @@ class RequestCostTest extends OneDataServerTest {
     /** @param why what the caller needs the answer for, or why it is not repeated */
     private record Needed(String method, String path, String why) {
         boolean allows(Sent sent) {
-            return sent.method.equals(method) && sent.path.matches(path);
+            return sent.method.matches(method) && sent.path.matches(path);
         }
     }
 
@@ -78,7 +78,9 @@ class RequestCostTest extends OneDataServerTest {
             new Needed("HttpData.indices", NAMED_METADATA, "the indices of Kibana; once for each cluster state"),
             new Needed("HttpData.rollovers", NAMED_METADATA, "once for each index, and after its rollover"),
             new Needed("HttpData.analysis", NAMED_METADATA, "a Migration needs the mappings; once for each state"),
-            new Needed("HttpData.enableStreamLifecycle", NAMED_METADATA, "once for each restored data stream"),
+            new Needed("HttpData.(enableS|s)treamLifecycle", NAMED_METADATA, "twice for each restored data stream"),
+            new Needed("HttpData.policyStates", NAMED_METADATA, "once, at the end of a restore"),
+            new Needed("HttpData.lifecyclePolicies", "/_ilm/policy", "once, at the end of a restore with policies"),
             new Needed("HttpData.features", "/_ilm/policy", "the names of all policies, before a restore"),
             new Needed("HttpData.pipelines", "/_ingest/pipeline", "which of them need a feature; twice in a recovery"),
             new Needed("HttpDefinitions.definitions", DEFINITIONS, "a Migration needs all that match its indices"),

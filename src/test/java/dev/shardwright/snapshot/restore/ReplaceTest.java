@@ -45,8 +45,8 @@ class ReplaceTest {
         assertThat(message)
                 .startsWith("8 documents in 2 indices, as expected")
                 .contains(copy + " (1 document)", "kubectl shardwright es es POST '/_reindex?refresh' '{")
-                .contains("kubectl shardwright es es PUT /a/_settings '{\"index.lifecycle.name\":\"logs-30d\"}' -n ns")
-                .endsWith(": kubectl shardwright es es DELETE /" + copy + " -n ns")
+                .contains(": kubectl shardwright es es DELETE /" + copy + " -n ns. ")
+                .endsWith("'{\"index.lifecycle.name\":\"logs-30d\"}' -n ns")
                 .doesNotContain(".shardwright.replace.");
         assertThat(world.cluster.indices.get(copy).details().replicas()).isEqualTo(2);
     }

@@ -168,21 +168,9 @@ class RestoreStreamsTest {
         assertThat(world.cluster.changes).isEmpty();
     }
 
-    @Test
-    void theLifecycleOfARestoredStreamIsDisabledUnlessPoliciesAreKept() {
-        RestoreWorld removed = world(Known.Members, RENAME);
-        RestoreWorld kept = world(Known.Members, "lifecyclePolicies: Keep");
-
-        assertThat(removed.endsWith("Verified"))
-                .endsWith("The lifecycle of these data streams is disabled: copy-events");
-        assertThat(removed.cluster.changes).startsWith("restores s", "disables the lifecycle of copy-events");
-        assertThat(kept.endsWith("Verified")).doesNotContain("lifecycle");
-        assertThat(kept.cluster.streams).anyMatch(DataStreamInfo::managed);
-    }
-
     @ParameterizedTest
     @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
-    void noFaultLosesAMemberOrLeavesALifecycleEnabled(RequestOutcome outcome) {
+    void noFaultLosesAMember(RequestOutcome outcome) {
         for (int request = 0; request < 70; request++) {
             RestoreWorld world = world(Known.CountsOfAnEarlierVersion, "indices: [events]");
             AtomicInteger left = new AtomicInteger(request);
@@ -191,7 +179,6 @@ class RestoreStreamsTest {
             world.restore();
 
             assertThat(world.endsWith("Verified")).startsWith("7 documents in 3 indices");
-            assertThat(world.cluster.streams).noneMatch(DataStreamInfo::managed);
         }
     }
 }

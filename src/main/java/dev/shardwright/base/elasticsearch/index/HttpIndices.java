@@ -9,6 +9,7 @@ import co.elastic.clients.elasticsearch.indices.RefreshRequest;
 import co.elastic.clients.elasticsearch.indices.update_aliases.Action;
 import co.elastic.clients.json.JsonData;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
@@ -98,11 +99,16 @@ public interface HttpIndices extends IndexApi {
         });
     }
 
+    @Override
+    default Reply<Outcome<Optional<ObjectNode>>> streamLifecycle(String stream) {
+        return catalogReader().lifecycle(stream);
+    }
+
     /** The request replaces the whole lifecycle, so it repeats the other fields. */
     @Override
     default Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled) {
         String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
-        return Outcome.then(catalogReader().lifecycle(stream), lifecycle -> lifecycle
+        return Outcome.then(streamLifecycle(stream), lifecycle -> lifecycle
                 .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
                 .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
     }
@@ -369,7 +375,8 @@ public interface HttpIndices extends IndexApi {
      * Distributions other than Elastic's have no lifecycle policies. A user without the privilege read_ilm can still
      * see them in the cluster state.
      */
-    private Reply<Optional<Set<String>>> lifecyclePolicies() {
+    @Override
+    default Reply<Optional<Set<String>>> lifecyclePolicies() {
         Reply<Optional<Set<String>>> listed = client().ask(Request.getMap(
                         "/_ilm/policy?filter_path=*.version", JsonNode.class, FeaturesJson::policies)
                 .accepting(error -> error.isNoSuchRequest() || error.is(400, "invalid_index_name_exception")

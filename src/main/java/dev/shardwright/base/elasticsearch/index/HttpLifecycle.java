@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.index;
 
 import co.elastic.clients.elasticsearch.indices.ForcemergeRequest;
+import co.elastic.clients.elasticsearch.indices.RolloverRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests about old indices. */
 public interface HttpLifecycle extends LifecycleApi {
@@ -72,6 +75,42 @@ public interface HttpLifecycle extends LifecycleApi {
                     parts.forEach(part -> all.putAll(part.latest()));
                     return all;
                 });
+    }
+
+    @Override
+    default Reply<Outcome<Map<String, PolicyState>>> policyStates(List<String> indices) {
+        String fields = Stream.of("phase_definition", "action", "step", "step_time", "creation_date")
+                .map("metadata.indices.*.ilm."::concat)
+                .collect(Collectors.joining(","));
+        return Outcome.map(metadata().of(indices, fields, LifecycleJson.States.class), parts -> {
+            Map<String, PolicyState> all = new HashMap<>();
+            parts.forEach(part -> all.putAll(part.byIndex()));
+            return all;
+        });
+    }
+
+    @Override
+    default Reply<Outcome<Done>> removePolicy(String index) {
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(Map.of(), es -> !es.ilm()
+                                .removePolicy(remove -> remove.index(index))
+                                .hasFailures()),
+                        index);
+    }
+
+    @Override
+    default Reply<Outcome<String>> rollOverStream(String stream) {
+        var rollover =
+                RolloverRequest.of(request -> request.alias(stream).waitForActiveShards(shards -> shards.count(0)));
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.checked(
+                                RolloverRequest._ENDPOINT,
+                                rollover,
+                                LifecycleJson.RolledOver.class,
+                                LifecycleJson.RolledOver::confirmed),
+                        stream);
     }
 
     /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */

@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -11,6 +12,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +43,12 @@ public interface IndexApi {
 
     /** Enables or disables the lifecycle of a data stream, if it has one. Its retention and downsampling are kept. */
     Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled);
+
+    /** The fields of the lifecycle of a data stream that a request can set; empty if it has none. */
+    Reply<Outcome<Optional<ObjectNode>>> streamLifecycle(String stream);
+
+    /** The names of the ILM policies; empty if the server does not list them. */
+    Reply<Optional<Set<String>>> lifecyclePolicies();
 
     /** All aliases, also those of data streams and of hidden and closed indices. */
     Reply<List<AliasInfo>> aliases();

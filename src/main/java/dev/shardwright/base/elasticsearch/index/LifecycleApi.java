@@ -35,6 +35,15 @@ public interface LifecycleApi {
      */
     Reply<Outcome<Map<String, Instant>>> rollovers(List<String> indices);
 
+    /** Where ILM stands with each of these indices. Those without a state are missing. The server writes their mappings. */
+    Reply<Outcome<Map<String, PolicyState>>> policyStates(List<String> indices);
+
+    /** Removes the ILM policy of an index, with its state, its rollover alias and the mark that it has rolled over. */
+    Reply<Outcome<Done>> removePolicy(String index);
+
+    /** Gives a data stream a new write index from its template, and returns the name of that index. */
+    Reply<Outcome<String>> rollOverStream(String stream);
+
     /** The policies of OpenSearch's Index State Management. Indices that the server does not list are missing. */
     Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices);
 

@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterJson;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexPolicy;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.NewestDate;
+import dev.shardwright.base.kubernetes.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,6 +83,52 @@ final class LifecycleJson {
                     .max(Comparator.naturalOrder())
                     .ifPresent(time -> latest.put(name, time)));
             return latest;
+        }
+    }
+
+    record RolledOver(boolean rolledOver, String newIndex) {
+        String confirmed() {
+            require(rolledOver, "it does not confirm the rollover");
+            return newIndex;
+        }
+    }
+
+    record States(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
+        record Metadata(String clusterUuid, Optional<Map<String, Managed>> indices) {}
+
+        record Managed(State ilm) {}
+
+        /** ILM stores each value as a text: the times in milliseconds, and the definition as JSON. */
+        record State(
+                Optional<String> phaseDefinition,
+                Optional<String> action,
+                Optional<String> step,
+                Optional<String> stepTime,
+                Optional<String> creationDate) {}
+
+        /** Leaves out an index for which ILM has not entered a step yet. */
+        Map<String, PolicyState> byIndex() {
+            Map<String, PolicyState> all = new HashMap<>();
+            metadata.indices.orElse(Map.of()).forEach((name, index) -> {
+                State state = index.ilm;
+                if (state.action.isPresent() && state.step.isPresent()) {
+                    all.put(
+                            name,
+                            new PolicyState(
+                                    state.phaseDefinition.flatMap(Json::parse).map(phase -> phase.path("policy")
+                                            .textValue()),
+                                    state.action.get(),
+                                    state.step.get(),
+                                    state.stepTime.map(States::time),
+                                    state.creationDate.map(States::time)));
+                }
+            });
+            return all;
+        }
+
+        private static Instant time(String millis) {
+            require(millis.matches("-?[0-9]{1,18}"), "a time of ILM is not a number");
+            return Instant.ofEpochMilli(Long.parseLong(millis));
         }
     }
 

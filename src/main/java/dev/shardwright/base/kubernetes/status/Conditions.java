@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Creates and finds Kubernetes conditions. */
 public final class Conditions {
     /** The API allows 32768 characters, but shorter messages are easier to read. */
-    private static final int LONGEST = 1500;
+    public static final int LONGEST = 1500;
 
     private Conditions() {}
 

@@ -2,10 +2,10 @@ package dev.shardwright.snapshot.restore.plan;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
-import dev.shardwright.snapshot.restore.plan.preflight.SideEffects;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.CoverageBuilder;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  */
 public record MarkedChangesRule(
         RestoreSpec spec, Set<String> planned, Optional<Set<String>> stored, List<DataStreamInfo> streams) {
-    private static final Set<String> KEPT = Set.of(SideEffects.ROLLED_OVER, SettingsChange.END_TIME);
+    private static final Set<String> KEPT = Set.of(PolicyState.ROLLED_OVER, SettingsChange.END_TIME);
 
     /**
      * What remains of the record in a mark.

@@ -271,19 +271,23 @@ public final class RestoreStatusFactory {
                 .leftOut(record.leftOut().stream().limit(200).toList());
         if (failed().isPresent()) {
             Condition failure = failed().get();
-            return with(ended, "False", failure::getReason, failure.getMessage() + afterReplacement(record));
+            return with(
+                    ended,
+                    "False",
+                    failure::getReason,
+                    withLifecycles(failure.getMessage() + afterReplacement(record)));
         }
         if (resource.getSpec().verification() == Verification.None) {
             return with(
                     ended,
                     "True",
                     SnapshotReason.NotVerified,
-                    "restored " + Plural.of(record.targets().size(), "index", "indices")
+                    withLifecycles("restored " + Plural.of(record.targets().size(), "index", "indices")
                             + ". The documents were not compared, because "
                             + (RestoreUse.isAttempt(resource)
                                     ? "the snapshot has no document counts"
                                     : "spec.verification is None")
-                            + remarks(record, expected));
+                            + remarks(record, expected)));
         }
         VerificationResult result = before.verification();
         if (result == null || result.differing() != 0) {
@@ -297,7 +301,25 @@ public final class RestoreStatusFactory {
                 ended,
                 "True",
                 result.notCompared().isEmpty() ? SnapshotReason.Verified : SnapshotReason.PartlyVerified,
-                agreed(result, record, expected) + rest);
+                withLifecycles(agreed(result, record, expected) + rest));
+    }
+
+    /** Adds what is no longer managed. A command that would be cut off stays in its field of the status. */
+    private String withLifecycles(String result) {
+        RestoreStatus.Lifecycles left = before.lifecycles();
+        if (left == null) {
+            return result;
+        }
+        String text = result + ". " + left.message();
+        String resume = ". To resume the lifecycle, which can delete old indices at once";
+        String whole = left.resume() == null ? text : text + resume + ": " + left.resume();
+        if (left.resume() == null || Conditions.shortened(whole).equals(whole)) {
+            return whole;
+        }
+        String where = resume + ", run what this prints: kubectl get esrestore "
+                + resource.getMetadata().getName() + " -o jsonpath={.status.lifecycles.resume} -n "
+                + resource.getMetadata().getNamespace();
+        return ShortText.of(text, Conditions.LONGEST - where.length()) + where;
     }
 
     /** Where the documents of the existing indices are now. */
@@ -351,7 +373,7 @@ public final class RestoreStatusFactory {
                 + (before.choice() == null ? "" : ". " + before.choice())
                 + (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
                 + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
-                + (coverage.lifecycles().isEmpty()
+                + (coverage.lifecycles().isEmpty() || RestoreUse.isOfUser(resource)
                         ? ""
                         : ". The lifecycle of these data streams is disabled: " + ShortList.of(coverage.lifecycles()));
     }

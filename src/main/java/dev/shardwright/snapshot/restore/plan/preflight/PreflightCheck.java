@@ -10,6 +10,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.catalog.SnapshotVersionRule;
 import dev.shardwright.snapshot.restore.plan.record.Coverage;
+import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
@@ -148,6 +149,7 @@ public final class PreflightCheck {
         Coverage coverage = chosen.coverage().toBuilder()
                 .warnings(effects.warnings(new StreamMembers(snapshot, counts), origins))
                 .keptSettings(effects.keptSettings())
+                .policies(spec.keepsPolicies() ? Map.of() : ManagedBy.of(inTheWay))
                 .build();
         notes.addAll(coverage.warnings());
         return result(chosen.with(coverage), missing, inTheWay, Optional.of(weight), notes);

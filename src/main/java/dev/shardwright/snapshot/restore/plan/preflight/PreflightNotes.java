@@ -62,7 +62,7 @@ record PreflightNotes(
         if (!chosen.streams().isEmpty() && isElasticsearch()) {
             notes.add(
                     spec.lifecyclePolicies() == LifecyclePolicies.Remove
-                            ? "data stream lifecycles are disabled, so that data_retention deletes no restored index:"
+                            ? "data_retention deletes no restored index, and a data stream with a lifecycle rolls over for new documents:"
                                     + " set spec.lifecyclePolicies to Keep if this cluster replaces the one that took"
                                     + " the snapshot"
                             : "data stream lifecycles are restored too: within minutes, they delete indices that are"

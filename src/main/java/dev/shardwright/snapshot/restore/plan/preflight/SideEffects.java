@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
 
 /** What a restore of single indices means for their data streams and lifecycle policies. No count shows this. */
 public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets chosen, List<IndexDetails> overwritten) {
-    /** Without this setting, ILM fails for an index that has rolled over since the snapshot. */
-    public static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
-
     private static final String NONE = "none";
     private static final int LISTED = 3;
 
@@ -38,13 +36,16 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
         Map<String, Map<String, String>> kept = new TreeMap<>();
         for (IndexDetails index : overwritten) {
             boolean isMember = facts.streamOf(index.name()).isPresent();
-            boolean staysRolledOver = keepsPolicies() && (isMember || !spec.includeAliases());
+            boolean staysRolledOver = spec.keepsPolicies() && (isMember || !spec.includeAliases());
             index.settings().forEach((key, value) -> {
-                if ((key.equals(ROLLED_OVER) && staysRolledOver) || (key.equals(SettingsChange.END_TIME) && isMember)) {
+                if ((key.equals(PolicyState.ROLLED_OVER) && staysRolledOver)
+                        || (key.equals(SettingsChange.END_TIME) && isMember)) {
                     kept.computeIfAbsent(index.name(), first -> new TreeMap<>()).put(key, value);
                 }
             });
         }
+        rolloverTimes().forEach((index, time) -> kept.computeIfAbsent(index, first -> new TreeMap<>())
+                .put(PolicyState.AGE_FROM, time));
         return kept;
     }
 
@@ -52,7 +53,7 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
     List<String> warnings(StreamMembers members, Map<String, IndexOrigin> origins) {
         return spec.rename() != null
                 ? List.of()
-                : Stream.of(outsideStreams(members), changedPolicies(origins), earlyExpiry())
+                : Stream.of(outsideStreams(members), changedPolicies(origins))
                         .flatMap(Optional::stream)
                         .toList();
     }
@@ -84,11 +85,11 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
     private Optional<String> changedPolicies(Map<String, IndexOrigin> origins) {
         List<String> changes = new ArrayList<>();
         for (IndexDetails index : overwritten) {
-            if (keepsPolicies() && !origins.containsKey(index.name())) {
+            if (!spec.keepsPolicies() || !origins.containsKey(index.name())) {
                 continue;
             }
             String before = IndexOrigin.of(index, Set.of()).policy();
-            String after = keepsPolicies() ? origins.get(index.name()).policy() : null;
+            String after = origins.get(index.name()).policy();
             if (!Objects.equals(before, after)) {
                 changes.add(index.name() + " (from " + Objects.toString(before, NONE) + " to "
                         + Objects.toString(after, NONE) + ")");
@@ -101,30 +102,29 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
     }
 
     /**
-     * A warning for backing indices that would expire early after the restore, because they have rolled over since the
-     * snapshot. The snapshot shows that by lacking the next index.
+     * When overwritten backing indices rolled over, if that was after the snapshot. They lose this time, so their data
+     * stream would count their age from their creation, and delete them early. The next index began at that time.
      */
-    private Optional<String> earlyExpiry() {
+    private Map<String, String> rolloverTimes() {
         Set<String> stored = Set.copyOf(facts.snapshot().orElseThrow().indices());
-        List<String> early = new ArrayList<>();
+        Map<String, IndexDetails> present = new TreeMap<>();
+        facts.indices().forEach(index -> present.put(index.name(), index));
+        Map<String, String> times = new TreeMap<>();
         for (DataStreamInfo stream : facts.streams()) {
-            for (int next = 1; next < stream.indices().size(); next++) {
-                String index = stream.indices().get(next - 1);
-                if (stream.managed()
-                        && chosen.targets().containsKey(index)
-                        && !stored.contains(stream.indices().get(next))) {
-                    early.add(index);
+            for (int place = 1;
+                    spec.keepsPolicies()
+                            && stream.managed()
+                            && place < stream.indices().size();
+                    place++) {
+                IndexDetails index = present.get(stream.indices().get(place - 1));
+                IndexDetails next = present.get(stream.indices().get(place));
+                if (next != null && !stored.contains(next.name()) && index != null && overwritten.contains(index)) {
+                    Optional.ofNullable(index.settings().get(PolicyState.AGE_FROM))
+                            .or(() -> next.created().map(time -> Long.toString(time.toEpochMilli())))
+                            .ifPresent(time -> times.put(index.name(), time));
                 }
             }
         }
-        return early.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "The data_retention of " + ShortList.of(early, LISTED) + " counts from its creation after"
-                                + " the restore, so it ends early: set index.lifecycle.origination_date to the time of its rollover");
-    }
-
-    private boolean keepsPolicies() {
-        return spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Keep;
+        return times;
     }
 }

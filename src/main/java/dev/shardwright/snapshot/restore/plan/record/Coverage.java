@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param recovery null unless it is an attempt of a recovery
  * @param warnings the {@link SideEffects} that the result names
  * @param keptSettings the settings that overwritten indices get back, by index
+ * @param policies the ILM policies that the indices no longer show, by their names after the restore
  * @param replacement null unless existing indices are replaced. The targets of the record are then temporary names
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -48,6 +49,7 @@ public record Coverage(
         RecoveryChanges recovery,
         List<String> warnings,
         Map<String, Map<String, String>> keptSettings,
+        Map<String, ManagedBy> policies,
         Replacement replacement) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     public static final Coverage PLAIN = CoverageBuilder.builder().build();
@@ -62,6 +64,7 @@ public record Coverage(
         carried = Copies.of(carried);
         warnings = Copies.of(warnings);
         keptSettings = sorted(keptSettings);
+        policies = sorted(policies);
     }
 
     private static <T> Map<String, T> sorted(Map<String, T> map) {

@@ -83,6 +83,7 @@ public record RestoreRecord(
         return targets.values().stream().allMatch(Objects::nonNull)
                 && (made == null || made.values().stream().allMatch(index -> index != null && index.is() != null))
                 && coverage().keptSettings().values().stream().allMatch(Objects::nonNull)
+                && coverage().policies().values().stream().allMatch(by -> by != null && by.policy() != null)
                 && replacement().stream().allMatch(Replacement::isWhole)
                 && tuning().stream().allMatch(tuning -> tuning.settings() != null);
     }

@@ -30,7 +30,7 @@ public record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Iden
             List.of("index.blocks.read_only", "index.blocks.read_only_allow_delete", "index.blocks.metadata");
 
     /** The settings of an index with a block cannot be changed. */
-    enum Scope {
+    public enum Scope {
         /** The indices with a block are skipped. */
         SkipBlocked,
         /** The indices with a block are included. */
@@ -66,7 +66,8 @@ public record SettingsChange(Map<String, RestoredIndex> wanted, Map<String, Iden
                         .isEmpty();
     }
 
-    private static boolean isBlocked(IndexDetails index) {
+    /** Whether the index refuses each change of its settings. */
+    public static boolean isBlocked(IndexDetails index) {
         return BLOCKS.stream().anyMatch(b -> "true".equals(index.settings().get(b)));
     }
 }

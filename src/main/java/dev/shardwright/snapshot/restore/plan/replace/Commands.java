@@ -50,6 +50,11 @@ public record Commands(SnapshotLocation place, String namespace) {
         return place.clusterRef() == null ? words.collect(Collectors.joining(" ")) : plugin("es", words);
     }
 
+    /** Several requests as one command, which ends at the first error. */
+    public String inOrder(List<String> requests) {
+        return String.join(place.clusterRef() == null ? ", then " : " && ", requests);
+    }
+
     /** Says where the earlier documents of replaced indices are, and what to do with them. */
     public String describe(List<ReplacedIndex> replaced) {
         ReplacedIndex first = replaced.getFirst();

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
@@ -228,19 +227,6 @@ public record ReplaceCheck(
                 .forEach(lost::add));
         if (!lost.isEmpty()) {
             warnings.add("These aliases are only in the snapshot, and are not restored: " + ShortList.of(lost, 5));
-        }
-        List<IndexDetails> managed = existing.values().stream()
-                .filter(index ->
-                        !index.settings().getOrDefault(Replacement.POLICY, "").isEmpty())
-                .toList();
-        if (!managed.isEmpty()) {
-            IndexDetails first = managed.getFirst();
-            String policy = "{\"" + Replacement.POLICY + "\":"
-                    + new TextNode(first.settings().get(Replacement.POLICY)) + "}";
-            warnings.add("The lifecycle policy is removed from "
-                    + ShortList.of(managed.stream().map(IndexDetails::name).toList(), 5)
-                    + ". To set it again, with an age that counts from now: "
-                    + commands.index("PUT", first.name(), "/_settings", policy));
         }
         return warnings;
     }

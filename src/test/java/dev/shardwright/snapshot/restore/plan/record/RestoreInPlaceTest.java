@@ -219,16 +219,6 @@ class RestoreInPlaceTest {
     }
 
     @Test
-    void theResultNamesAnIndexThatExpiresEarly() {
-        overwrite(OLD + ", " + WRITE);
-        world.cluster.streams.clear();
-        world.cluster.streams.add(
-                new DataStreamInfo("events", List.of(OLD, WRITE, LATER), List.of(), false, false, true));
-
-        assertThat(world.endsWith("Verified")).contains("data_retention of " + WRITE + " counts from its creation");
-    }
-
-    @Test
     void anIndexOfASystemDataStreamIsLeftOut() {
         String index = ".ds-.fleet-actions-results-2026.05.01-000001";
         overwrite("orders, " + index);
@@ -243,7 +233,7 @@ class RestoreInPlaceTest {
     void theResultNamesAPolicyThatChanges() {
         overwrite(WRITE);
         index(WRITE).settings.put(POLICY, "logs");
-        assertThat(world.endsWith("Verified")).contains(WRITE + " (from logs to none)");
+        assertThat(world.endsWith("Verified")).contains("restored indices: " + WRITE, "{\"" + POLICY + "\":\"logs\"}");
 
         overwrite("orders", "lifecyclePolicies: Keep");
         world.cluster.stored.get("orders").settings.put(POLICY, "short");

@@ -1,0 +1,36 @@
+package dev.shardwright.base.elasticsearch.index;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Where ILM stands with an index. A snapshot has this state, and a restore brings it back, also without the policy.
+ *
+ * @param policy the policy of its present phase
+ * @param since when it entered this step
+ * @param ageFrom its creation or rollover, from which the policy counts its age
+ */
+public record PolicyState(
+        Optional<String> policy, String action, String step, Optional<Instant> since, Optional<Instant> ageFrom) {
+    public static final String POLICY = "index.lifecycle.name";
+    public static final String ROLLOVER_ALIAS = "index.lifecycle.rollover_alias";
+
+    /** Lets ILM pass its rollover action. Without it, ILM fails for an index that is not the write index. */
+    public static final String ROLLED_OVER = "index.lifecycle.indexing_complete";
+
+    /** The time in milliseconds from which ILM and the lifecycle of a data stream count the age of an index. */
+    public static final String AGE_FROM = "index.lifecycle.origination_date";
+
+    public boolean isAtRollover() {
+        return action.equals("rollover");
+    }
+
+    public boolean hasFailed() {
+        return step.equals("ERROR");
+    }
+
+    /** Whether ILM only waits for the next phase or for the conditions of the rollover. It repeats a failed check of these. */
+    public boolean isAtRest() {
+        return step.equals("complete") || step.equals("check-rollover-ready") || (isAtRollover() && hasFailed());
+    }
+}

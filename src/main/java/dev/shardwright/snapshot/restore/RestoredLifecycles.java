@@ -1,0 +1,142 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.Copies;
+import dev.shardwright.base.connection.ErrorText;
+import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
+import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
+import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
+import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
+import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Lets lifecycles go on after a restore. Without {@code lifecyclePolicies: Keep}, they go on only for new documents.
+ * Each method reads from the cluster what is still to do, so it can be repeated after any request.
+ */
+final class RestoredLifecycles {
+    private final RestoreRun at;
+    private final RestoreRecord record;
+    private final TargetCluster cluster;
+    private final LifecycleReport report;
+
+    RestoredLifecycles(RestoreRun at, RestoreRecord record) {
+        this.at = at;
+        this.record = record;
+        this.cluster = at.cluster();
+        this.report = new LifecycleReport(at.commands());
+    }
+
+    /** Runs directly after the start, because a lifecycle would delete an old index also while it is restored. */
+    void holdAges() {
+        boolean mayHaveMembers =
+                !record.streams().isEmpty() || !record.inTheWay().isEmpty();
+        if (!keepsPolicies() && record.made() != null && mayHaveMembers) {
+            holdAges(cluster.ask(DataApi::dataStreams));
+        }
+    }
+
+    /** A refusal leaves the lifecycle of a restored data stream disabled. */
+    private void holdAges(List<DataStreamInfo> streams) {
+        Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
+        Map<String, RestoredIndex> wanted = new TreeMap<>();
+        record.made().forEach((name, index) -> {
+            if (atRisk.contains(name)) {
+                wanted.put(name, new RestoredIndex(index.is(), Map.of(PolicyState.AGE_FROM, AgeHoldRule.NEVER)));
+            }
+        });
+        new TemporaryChanges(cluster).apply(new SettingsChange(wanted, Map.of(), SettingsChange.Scope.All));
+    }
+
+    /** Runs at the end, and writes what is no longer managed into the status. */
+    void resume() {
+        if (Copies.of(record.made()).isEmpty()) {
+            return;
+        }
+        List<DataStreamInfo> streams = cluster.ask(DataApi::dataStreams);
+        if (!keepsPolicies()) {
+            holdAges(streams);
+        }
+        Map<String, IndexDetails> restored = new TreeMap<>();
+        new RestoredIndices(cluster)
+                .read(record.made().keySet()).stream()
+                        .filter(record::hasMade)
+                        .forEach(index -> restored.put(index.name(), index));
+        Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values(), streams);
+        if (!keepsPolicies()) {
+            Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
+            for (IndexDetails index : restored.values()) {
+                if (managed.containsKey(index.name()) || AgeHoldRule.isHeld(index)) {
+                    report.unmanaged(
+                            index,
+                            Optional.ofNullable(managed.get(index.name())).map(ManagedBy::policy),
+                            SettingsChange.isBlocked(index));
+                }
+            }
+            for (DataStreamInfo stream : streams) {
+                continueStream(stream, restored, name -> managed.containsKey(name) || atRisk.contains(name));
+            }
+        }
+        report.status().ifPresent(result -> at.run()
+                .write(at.restore().getStatus().toBuilder().lifecycles(result).build()));
+    }
+
+    private void continueStream(
+            DataStreamInfo stream, Map<String, IndexDetails> restored, Predicate<String> wasManaged) {
+        List<String> own =
+                stream.indices().stream().filter(restored::containsKey).toList();
+        if (own.isEmpty() || !wasManaged.test(own.getLast())) {
+            return;
+        }
+        boolean hasLifecycle = stream.managed();
+        if (record.coverage().lifecycles().contains(stream.name())) {
+            hasLifecycle = true;
+            if (!stream.all().stream()
+                    .map(restored::get)
+                    .filter(Objects::nonNull)
+                    .allMatch(AgeHoldRule::isHeld)) {
+                cluster.require(api -> api.streamLifecycle(stream.name()))
+                        .ifPresent(fields -> report.disabled(stream.name(), fields));
+                return;
+            }
+            cluster.require(api -> api.enableStreamLifecycle(stream.name(), true));
+        }
+        String writeIndex = stream.indices().getLast();
+        if (writeIndex.equals(own.getLast())) {
+            Outcome<String> next = cluster.ask(api -> api.rollOverStream(stream.name()));
+            if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
+                report.notRolledOver(stream.name(), ErrorText.of(why));
+                return;
+            }
+            writeIndex = TargetCluster.accepted(next);
+        }
+        if (hasLifecycle || hasPolicy(writeIndex)) {
+            report.rolledOver(stream.name());
+        } else {
+            report.templateHasNoPolicy(stream.name());
+        }
+    }
+
+    private boolean hasPolicy(String index) {
+        return cluster.require(api -> api.indices(List.of(index))).stream()
+                .anyMatch(found ->
+                        found.name().equals(index) && ManagedBy.policyOf(found).isPresent());
+    }
+
+    private boolean keepsPolicies() {
+        return at.spec().keepsPolicies();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.shardwright.snapshot.restore.plan.lifecycle;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.snapshot.RestoreStatus.Lifecycles;
+import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.ShortText;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+
+/** Collects what a Restore leaves unmanaged, and writes the one command that resumes all of it. */
+public final class LifecycleReport {
+    /** Elasticsearch refuses a first line of a request of more than 4 kB. */
+    private static final int LONGEST_PATH = 3_500;
+
+    private static final int LISTED = 3;
+
+    private final Commands commands;
+    private final SortedSet<String> unmanaged = new TreeSet<>();
+    private final Map<Change, List<String>> changes = new LinkedHashMap<>();
+    private final List<String> requests = new ArrayList<>();
+    private final Map<String, List<String>> sentences = new LinkedHashMap<>();
+
+    /** @param isBlocked whether the indices refuse it until a block is lifted. They come last, so that they stop no others */
+    private record Change(String body, boolean isBlocked) {}
+
+    public LifecycleReport(Commands commands) {
+        this.commands = commands;
+    }
+
+    /** @param policy the one that was removed; empty if only the age of the index is held */
+    public void unmanaged(IndexDetails index, Optional<String> policy, boolean isBlocked) {
+        ObjectNode settings = JsonNodeFactory.instance.objectNode();
+        policy.ifPresent(name -> settings.put(PolicyState.POLICY, name));
+        if (AgeHoldRule.isHeld(index)) {
+            settings.putNull(PolicyState.AGE_FROM);
+        }
+        unmanaged.add(index.name());
+        changes.computeIfAbsent(new Change(settings.toString(), isBlocked), first -> new ArrayList<>())
+                .add(index.name());
+        if (isBlocked) {
+            say("Lift the read-only or metadata block of %s first", index.name());
+        }
+    }
+
+    public void rolledOver(String stream) {
+        say("New documents of %s go to a new index, whose lifecycle goes on", stream);
+    }
+
+    public void lacksPolicy(String policy) {
+        say("The cluster has no ILM policy %s", policy);
+    }
+
+    public void templateHasNoPolicy(String stream) {
+        say("New indices of %s have no lifecycle, because the index template names none", stream);
+    }
+
+    /** @param why the refusal, for example for lack of an index template */
+    public void notRolledOver(String stream, String why) {
+        say("New documents of %s go to a restored index, because the rollover was refused", stream);
+        say("Elasticsearch says: %s", ShortText.of(why, 200));
+    }
+
+    public void aliasStands(String alias) {
+        say("Alias %s does not roll over meanwhile", alias);
+    }
+
+    /** @param index the restored index that still has its policy, and waits for this rollover */
+    public void aliasLacksWriteIndex(String alias, String index) {
+        say("ILM cannot roll over %s, because its rollover alias has no write index", index);
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("is_write_index", true);
+        requests.add(commands.index("PUT", index, "/_alias/" + UrlText.of(alias), body.toString()));
+    }
+
+    /** @param lifecycle its fields. The request replaces all of them */
+    public void disabled(String stream, ObjectNode lifecycle) {
+        say("The lifecycle of data stream %s stays disabled, so that it deletes no restored index", stream);
+        requests.add(commands.request(
+                "PUT",
+                "/_data_stream/" + UrlText.of(stream) + "/_lifecycle",
+                lifecycle.deepCopy().put("enabled", true).toString()));
+    }
+
+    public void notPrepared(String index) {
+        say("ILM may fail for %s, because a change of its settings was refused", index);
+    }
+
+    private void say(String sentence, String name) {
+        List<String> names = sentences.computeIfAbsent(sentence, first -> new ArrayList<>());
+        if (!names.contains(name)) {
+            names.add(name);
+        }
+    }
+
+    /** Empty if all that was managed still is. */
+    public Optional<Lifecycles> status() {
+        List<String> all = new ArrayList<>();
+        if (!unmanaged.isEmpty()) {
+            all.add("No lifecycle deletes or moves these restored indices: " + ShortList.of(unmanaged, LISTED));
+        }
+        sentences.forEach((sentence, names) -> all.add(sentence.formatted(ShortList.of(names, LISTED))));
+        List<String> resume = new ArrayList<>(requests);
+        changes.keySet().stream()
+                .sorted(Comparator.comparing(Change::isBlocked))
+                .forEach(change -> paths(changes.get(change))
+                        .forEach(path -> resume.add(commands.request("PUT", path, change.body()))));
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Lifecycles(String.join(". ", all), resume.isEmpty() ? null : commands.inOrder(resume)));
+    }
+
+    /** A user may delete some of the indices before the others are resumed. */
+    private static List<String> paths(List<String> indices) {
+        List<StringJoiner> paths = new ArrayList<>();
+        for (String index : indices) {
+            if (paths.isEmpty() || paths.getLast().length() + UrlText.of(index).length() > LONGEST_PATH) {
+                paths.add(new StringJoiner(",", "/", "/_settings?ignore_unavailable=true"));
+            }
+            paths.getLast().add(UrlText.of(index));
+        }
+        return paths.stream().map(StringJoiner::toString).toList();
+    }
+}

@@ -1,0 +1,361 @@
+package dev.shardwright.snapshot.restore;
+
+import static dev.shardwright.base.elasticsearch.index.PolicyState.AGE_FROM;
+import static dev.shardwright.base.elasticsearch.index.PolicyState.POLICY;
+import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLED_OVER;
+import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLOVER_ALIAS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.base.elasticsearch.answer.Done;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
+import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
+import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** After a Restore, lifecycles go on for new documents, and one command resumes them for the restored ones. */
+class RestoredLifecyclesTest {
+    private static final String OLD = ".ds-logs-2026.01.01-000001";
+    private static final String WRITE = ".ds-logs-2026.02.01-000002";
+    private static final String FAILURES = ".fs-logs-2026.01.01-000001";
+    private static final String KEEP = "lifecyclePolicies: Keep";
+    private static final String LOGS = "logs-30d";
+    private static final Instant BEFORE = Instant.parse("2020-02-01T00:00:00Z");
+
+    private static FakeIndex managed(RestoreWorld world, String name, String action, String step) {
+        FakeIndex index = world.store(name, 2);
+        index.settings.put(POLICY, LOGS);
+        index.policyState =
+                Optional.of(new PolicyState(Optional.of(LOGS), action, step, Optional.of(BEFORE), Optional.of(BEFORE)));
+        return index;
+    }
+
+    private static FakeIndex writerOfAlias(RestoreWorld world) {
+        FakeIndex index = managed(world, "app-000002", "rollover", "check-rollover-ready");
+        index.settings.put(ROLLOVER_ALIAS, "app");
+        index.aliases.put("app", true);
+        world.countStored();
+        return index;
+    }
+
+    private static RestoreWorld streamWithPolicy(String... spec) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), spec);
+        managed(world, OLD, "complete", "complete").settings.put(ROLLED_OVER, "true");
+        managed(world, WRITE, "rollover", "check-rollover-ready");
+        world.stored().streams.add(new DataStreamInfo("logs", List.of(OLD, WRITE)));
+        world.cluster.streamTemplates.put("logs", Map.of(POLICY, LOGS));
+        world.countStored();
+        return world;
+    }
+
+    private static RestoreWorld streamWithRetention(boolean isEnabled, String... spec) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), spec);
+        Stream.of(OLD, WRITE, FAILURES).forEach(name -> world.store(name, 2));
+        world.stored()
+                .streams
+                .add(new DataStreamInfo("logs", List.of(OLD, WRITE), List.of(FAILURES), false, false, isEnabled));
+        world.cluster.streamTemplates.put("logs", Map.of());
+        world.countStored();
+        return world;
+    }
+
+    private static Map<String, String> settings(RestoreWorld world, String index) {
+        return world.cluster.indices.get(index).settings;
+    }
+
+    private static String writeIndex(RestoreWorld world) {
+        return world.cluster.streams.getFirst().indices().getLast();
+    }
+
+    private static String put(String indices, String body) {
+        return "kubectl shardwright es es PUT '/" + indices + "/_settings?ignore_unavailable=true' '" + body
+                + "' -n ns";
+    }
+
+    private static String setPolicy(String indices) {
+        return put(indices, "{\"" + POLICY + "\":\"" + LOGS + "\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newDocumentsOfAStreamGetItsPolicyAndRestoredOnesDoNot(boolean hasSnapshotResource) {
+        RestoreWorld world = streamWithPolicy(hasSnapshotResource ? "" : "verification: None");
+        world.counts = world.counts.filter(counts -> hasSnapshotResource);
+
+        String message = world.endsWith(hasSnapshotResource ? "Verified" : "NotVerified");
+
+        assertThat(settings(world, writeIndex(world))).containsEntry(POLICY, LOGS);
+        assertThat(settings(world, OLD)).doesNotContainKey(POLICY);
+        assertThat(settings(world, WRITE)).doesNotContainKey(POLICY);
+        assertThat(message)
+                .contains("restored indices: " + OLD + ", " + WRITE, "New documents of logs go to a new index")
+                .endsWith("can delete old indices at once: " + setPolicy(OLD + "," + WRITE));
+    }
+
+    @Test
+    void aStreamThatCannotRollOverIsNamed() {
+        RestoreWorld world = streamWithPolicy();
+        world.cluster.streamTemplates.clear();
+
+        assertThat(world.endsWith("Verified")).contains("logs go to a restored index", "no matching index template");
+        assertThat(settings(world, WRITE)).doesNotContainKey(ROLLED_OVER);
+    }
+
+    @Test
+    void aTemplateWithoutPolicyAndAMissingPolicyAreNamed() {
+        RestoreWorld world = streamWithPolicy();
+        world.cluster.streamTemplates.put("logs", Map.of());
+        world.cluster.features = new ClusterFeatures(
+                world.cluster.features.dataNodes(), Set.of(), Optional.of(Set.of()), Optional.empty());
+
+        assertThat(world.endsWith("Verified"))
+                .contains("New indices of logs have no lifecycle", "has no ILM policy " + LOGS);
+    }
+
+    @Test
+    void theRetentionOfAStreamGoesOnOnlyForNewIndices() {
+        RestoreWorld world = streamWithRetention(true);
+        world.operator.before(
+                "count", () -> assertThat(settings(world, FAILURES)).containsEntry(AGE_FROM, AgeHoldRule.NEVER));
+
+        String message = world.endsWith("Verified");
+
+        assertThat(world.cluster.streams).allMatch(DataStreamInfo::managed);
+        assertThat(List.of(OLD, WRITE, FAILURES))
+                .allSatisfy(index -> assertThat(settings(world, index)).containsEntry(AGE_FROM, AgeHoldRule.NEVER));
+        assertThat(settings(world, writeIndex(world))).doesNotContainKey(AGE_FROM);
+        assertThat(message).endsWith(put(OLD + "," + WRITE + "," + FAILURES, "{\"" + AGE_FROM + "\":null}"));
+    }
+
+    @Test
+    void aFailureStoreIsHeldAlsoWithoutALifecycleOfItsStream() {
+        RestoreWorld world = streamWithRetention(false);
+
+        assertThat(world.endsWith("Verified")).contains("restored indices: " + FAILURES + ". ");
+        assertThat(settings(world, OLD)).doesNotContainKey(AGE_FROM);
+        assertThat(writeIndex(world)).isEqualTo(WRITE);
+        assertThat(world.cluster.streams).noneMatch(DataStreamInfo::managed);
+    }
+
+    @Test
+    void aRetentionStaysDisabledIfAnIndexCannotBeHeld() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster() {
+            @Override
+            public Reply<Outcome<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
+                return settings.containsKey(AGE_FROM)
+                        ? refused(403, "cluster_block_exception", "index read-only")
+                        : super.putSettings(name, settings);
+            }
+        });
+        world.store(WRITE, 2);
+        world.stored().streams.add(new DataStreamInfo("logs", List.of(WRITE), List.of(), false, false, true));
+        world.countStored();
+
+        assertThat(world.endsWith("Verified"))
+                .contains("logs stays disabled")
+                .endsWith("PUT /_data_stream/logs/_lifecycle '{\"data_retention\":\"7d\",\"enabled\":true}' -n ns");
+        assertThat(world.cluster.streams).noneMatch(DataStreamInfo::managed);
+    }
+
+    @Test
+    void whatKeepsItsLifecycleOrHadNoneIsLeftAlone() {
+        RestoreWorld plain = new RestoreWorld(new CheckedCluster());
+        plain.storeTwoIndices();
+        RestoreWorld alias = new RestoreWorld(new CheckedCluster(), KEEP);
+        writerOfAlias(alias);
+
+        for (RestoreWorld world : List.of(streamWithPolicy(KEEP), streamWithRetention(true, KEEP), plain, alias)) {
+            assertThat(world.endsWith("Verified")).doesNotContainIgnoringCase("lifecycle");
+            assertThat(world.status().lifecycles()).isNull();
+            assertThat(world.cluster.changes).noneMatch(change -> change.matches("(rolls|removes|disables) .*"));
+            world.cluster.indices.forEach((name, index) -> assertThat(index.settings)
+                    .containsAllEntriesOf(world.cluster.stored.get(name).settings)
+                    .doesNotContainKey(AGE_FROM));
+        }
+    }
+
+    @Test
+    void aRestoredWriteIndexOfAnAliasCanStillRollOver() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster());
+        writerOfAlias(world);
+
+        assertThat(world.endsWith("Verified")).contains("Alias app does not roll over meanwhile");
+        assertThat(settings(world, "app-000002")).doesNotContainKey(ROLLED_OVER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", KEEP})
+    void anIndexWhoseAliasHasAnotherWriteIndexPassesTheRollover(String policies) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "includeAliases: false", policies);
+        writerOfAlias(world);
+        world.cluster
+                .add(new FakeIndex("app-000003", "new", 1, Map.of()))
+                .aliases
+                .put("app", true);
+
+        assertThat(world.endsWith("Verified")).doesNotContain("roll over");
+        assertThat(settings(world, "app-000002")).containsEntry(ROLLED_OVER, "true");
+    }
+
+    @Test
+    void aKeptPolicyWhoseAliasHasNoWriteIndexIsNamed() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "includeAliases: false", KEEP);
+        writerOfAlias(world);
+
+        assertThat(world.endsWith("Verified")).endsWith("PUT /app-000002/_alias/app '{\"is_write_index\":true}' -n ns");
+        assertThat(settings(world, "app-000002")).doesNotContainKey(ROLLED_OVER);
+    }
+
+    @Test
+    void aWriteIndexThatIsRestoredWithoutItsStreamPassesTheRollover() {
+        RestoreWorld world = streamWithPolicy("indices: [" + WRITE + "]");
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, WRITE)).containsEntry(ROLLED_OVER, "true").containsEntry(ROLLOVER_ALIAS, "logs");
+    }
+
+    @Test
+    void replacedIndicesPassTheRolloverAndOneCommandHasEachPolicy() {
+        ReplaceWorld world = new ReplaceWorld(ReplaceWorld.REPLACE);
+        world.a.settings.putAll(Map.of(POLICY, LOGS, ROLLOVER_ALIAS, "shop"));
+        world.a.aliases.put("shop", false);
+        world.b.settings.putAll(Map.of(POLICY, "other", ROLLOVER_ALIAS, "shop"));
+        world.b.aliases.put("shop", true);
+        world.cluster.stored.get("b").settings.put(ROLLED_OVER, "true");
+
+        world.restoreUnchecked();
+
+        assertThat(settings(world, "a")).containsEntry(ROLLED_OVER, "true").containsEntry(ROLLOVER_ALIAS, "shop");
+        assertThat(settings(world, "b")).doesNotContainKeys(ROLLED_OVER, POLICY);
+        assertThat(world.status().lifecycles().resume())
+                .isEqualTo(setPolicy("a") + " && " + put("b", "{\"" + POLICY + "\":\"other\"}"));
+    }
+
+    @Test
+    void anOverwrittenWriteIndexKeepsNewDocumentsManaged() {
+        RestoreWorld world = streamWithPolicy("indices: [" + WRITE + "]", "conflict: Overwrite");
+        FakeIndex present = world.cluster.add(new FakeIndex(WRITE, WRITE + "0", 1, Map.of(POLICY, LOGS)));
+        world.cluster.replaceable.put(WRITE, Identity.of(present.details()));
+        world.cluster.streams.add(new DataStreamInfo("logs", List.of(WRITE)));
+
+        assertThat(world.endsWith("Verified")).endsWith(setPolicy(WRITE));
+        assertThat(settings(world, writeIndex(world))).containsEntry(POLICY, LOGS);
+    }
+
+    @Test
+    void anOverwrittenIndexKeepsTheTimeOfItsRollover() {
+        RestoreWorld world = streamWithRetention(true, "indices: [" + WRITE + "]", "conflict: Overwrite", KEEP);
+        FakeIndex present = world.cluster.add(new FakeIndex(WRITE, WRITE + "0", 1, Map.of()));
+        world.cluster.replaceable.put(WRITE, Identity.of(present.details()));
+        world.cluster.add(new FakeIndex("next", "n", 1, Map.of("index.creation_date", "1234")));
+        world.cluster.streams.add(new DataStreamInfo("logs", List.of(WRITE, "next"), List.of(), false, false, true));
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, WRITE)).containsEntry(AGE_FROM, "1234");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shrink, aliases, Remove",
+        "forcemerge, forcemerge, Keep",
+        "delete, delete, Remove",
+        "downsample, ERROR, Keep"
+    })
+    void anInterruptedActionBeginsAgainWithTheSameAgeAfterAnyFault(String action, String step, String policies) {
+        for (int request = 0; request < 60; request++) {
+            RestoreWorld world = new RestoreWorld(new CheckedCluster(), "lifecyclePolicies: " + policies);
+            managed(world, "app-000001", action, step)
+                    .settings
+                    .putAll(Map.of(ROLLED_OVER, "true", ROLLOVER_ALIAS, "app"));
+            world.countStored();
+            disturb(world, request, RequestOutcome.values()[request % RequestOutcome.values().length]);
+
+            world.endsWith("Verified");
+
+            assertThat(world.cluster.indices.get("app-000001").policyState).isEmpty();
+            assertThat(settings(world, "app-000001"))
+                    .containsEntry(AGE_FROM, Long.toString(BEFORE.toEpochMilli()))
+                    .containsEntry(ROLLED_OVER, "true")
+                    .containsEntry(ROLLOVER_ALIAS, "app");
+            assertThat(settings(world, "app-000001").get(POLICY)).isEqualTo(policies.equals("Keep") ? LOGS : null);
+        }
+    }
+
+    @Test
+    void anActionThatIlmHasBegunSinceTheRestoreGoesOn() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", "complete", "complete");
+        world.countStored();
+        world.operator.before(
+                "policyStates",
+                () -> world.cluster.indices.get("day").policyState = Optional.of(new PolicyState(
+                        Optional.of(LOGS), "shrink", "shrink", Optional.of(world.instant()), Optional.of(BEFORE))));
+
+        world.endsWith("Verified");
+
+        assertThat(world.cluster.indices.get("day").policyState).isPresent();
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
+    void noFaultLeavesAStreamUnmanagedOrARestoredIndexToItsRetention(RequestOutcome outcome) {
+        for (int request = 0; request < 70; request++) {
+            RestoreWorld world = streamWithRetention(true);
+            disturb(world, request, outcome);
+
+            assertThat(world.endsWith("Verified")).contains("New documents of logs go to a new index");
+            assertThat(world.cluster.streams).allMatch(DataStreamInfo::managed);
+            assertThat(writeIndex(world)).isNotEqualTo(WRITE);
+            assertThat(settings(world, OLD)).containsEntry(AGE_FROM, AgeHoldRule.NEVER);
+        }
+    }
+
+    @Test
+    void aCommandForAYearOfIndicesIsNotCutOff() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster()) {
+            @Override
+            int shardStepMillis() {
+                return 1;
+            }
+        };
+        List<String> days = LocalDate.of(2025, 1, 1)
+                .datesUntil(LocalDate.of(2026, 1, 1))
+                .map(day -> "application-" + day)
+                .toList();
+        days.forEach(day -> managed(world, day, "complete", "complete"));
+        world.countStored();
+
+        assertThat(world.endsWith("Verified")).endsWith("-o jsonpath={.status.lifecycles.resume} -n ns");
+        assertThat(world.status().lifecycles().resume()).contains(days);
+        assertThat(world.status().lifecycles().resume().split(" && ", -1))
+                .hasSize(3)
+                .allMatch(request -> request.length() < 4_000);
+    }
+
+    /** Runs the Restore once, with a fault at this request. */
+    private static void disturb(RestoreWorld world, int request, RequestOutcome outcome) {
+        AtomicInteger left = new AtomicInteger(request);
+        world.operator.outcomes = receiver -> left.getAndDecrement() == 0 ? outcome : RequestOutcome.Answered;
+        world.restore();
+    }
+}
