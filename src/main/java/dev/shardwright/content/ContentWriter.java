@@ -17,8 +17,8 @@ import dev.shardwright.content.plan.AliasRequest;
 import dev.shardwright.content.plan.ContentPlan;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.IndexSettingRule;
+import dev.shardwright.content.plan.OldObjectRule;
 import dev.shardwright.content.plan.RefusalRule;
-import dev.shardwright.content.plan.SuccessorRule;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
@@ -102,14 +102,14 @@ final class ContentWriter {
                 && writes.indexOf(made.getLast()) > writes.indexOf(failed.getFirst())) {
             failed = retry(failed, make);
         }
-        Set<ObjectId> inTheWay = successors(plan, declared)
+        Set<ObjectId> inTheWay = oldObjects(plan, declared)
                 .inTheWay(deletions.stream().map(ObjectChange::id).collect(Collectors.toSet()));
         if (!inTheWay.isEmpty() && failed.stream().allMatch(this::putBesidePredecessor)) {
             failed = deleteAndRetry(those(deletions, change -> inTheWay.contains(change.id())), failed, make);
             deletions = those(deletions, change -> !inTheWay.contains(change.id()));
         }
-        SuccessorRule successors = successors(plan, declared);
-        deletions.forEach(change -> successors.hold(change.id()).ifPresent(why -> failures.put(change.id(), why)));
+        OldObjectRule rule = oldObjects(plan, declared);
+        deletions.forEach(change -> rule.hold(change.id()).ifPresent(why -> failures.put(change.id(), why)));
         deleteAndRetry(those(deletions, change -> !failures.containsKey(change.id())), failed, make);
     }
 
@@ -117,8 +117,8 @@ final class ContentWriter {
         return changes.stream().filter(which).toList();
     }
 
-    private SuccessorRule successors(ContentPlan plan, Declared declared) {
-        return new SuccessorRule(Stream.concat(plan.problems().stream(), failures.values().stream())
+    private OldObjectRule oldObjects(ContentPlan plan, Declared declared) {
+        return new OldObjectRule(Stream.concat(plan.problems().stream(), failures.values().stream())
                 .filter(problem -> declared.has(problem.id()))
                 .toList());
     }
@@ -140,11 +140,11 @@ final class ContentWriter {
      */
     private boolean putBesidePredecessor(ObjectChange change) {
         if (!(change.write() instanceof ObjectChange.PutObject(var template))
-                || !SuccessorRule.isOverlap(failures.get(change.id()))) {
+                || !OldObjectRule.isOverlap(failures.get(change.id()))) {
             return true;
         }
         Iterator<ObjectNode> bodies =
-                SuccessorRule.withOtherPriorities(template).iterator();
+                OldObjectRule.withOtherPriorities(template).iterator();
         while (bodies.hasNext()) {
             Optional<ObjectFinding> problem =
                     put(change, bodies.next()).map(answer -> RefusalRule.problem(change, answer));
@@ -152,7 +152,7 @@ final class ContentWriter {
                 provisional.add(change.id());
                 return true;
             }
-            if (!SuccessorRule.isOverlap(problem.get())) {
+            if (!OldObjectRule.isOverlap(problem.get())) {
                 failures.put(change.id(), problem.get());
                 break;
             }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param problems those of the declared objects
  */
-public record SuccessorRule(List<ObjectFinding> problems) {
+public record OldObjectRule(List<ObjectFinding> problems) {
     /** The objects of a group use each other: an old template that stays also needs its old pipeline. */
     private static final List<Set<Section>> GROUPS = List.of(
             Set.of(Section.Policies, Section.Pipelines, Section.Components, Section.Templates),
@@ -49,7 +49,7 @@ public record SuccessorRule(List<ObjectFinding> problems) {
      */
     public Set<ObjectId> inTheWay(Set<ObjectId> removed) {
         List<List<ObjectId>> named =
-                inGroupOf(Section.Templates).map(SuccessorRule::namedTemplates).toList();
+                inGroupOf(Section.Templates).map(OldObjectRule::namedTemplates).toList();
         return named.stream().allMatch(templates -> !templates.isEmpty() && removed.containsAll(templates))
                 ? Set.copyOf(named.stream().flatMap(List::stream).toList())
                 : Set.of();

@@ -11,6 +11,7 @@ import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,23 @@ class ContentAfterRecoveryTest {
         assertThat(recover(world).settle()).isEmpty();
         assertThat(world.state()).startsWith("Ready=True");
         assertThat(world.events).noneMatch(event -> event.startsWith("DriftRepaired"));
+    }
+
+    /** Up to 2330dbb3, a note had the UUID of the index where it now has the creation date. */
+    @ParameterizedTest
+    @CsvSource({"noted, 0", "created again, 1"})
+    void noteOfAnEarlierReleaseCountsOnlyForItsIndex(String uuid, int writes) {
+        String tier = "index.routing.allocation.include._tier_preference";
+        ContentWorld world = new ContentWorld("indices: {g1: {settings: {" + tier + ": null}}}");
+        Map<String, String> stored = new HashMap<>(Map.of(tier, "data_content", "index.creation_date", "noted"));
+        Runnable store = () -> world.content.indices.values().forEach(index -> stored.forEach(index::set));
+        world.operator.before("indices", store);
+        world.operator.before("openIndexSettings", store);
+        world.settle();
+
+        stored.putAll(Map.of("index.uuid", uuid, "index.creation_date", "1777000000000"));
+        assertThat(world.settle()).hasSize(writes);
+        world.assertIdle();
     }
 
     @ParameterizedTest
