@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.catalog;
 
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +90,8 @@ public record BackupRule(List<CatalogEntry> complete) {
         List<CatalogEntry> alike = complete.stream()
                 .filter(run -> run.selection().equals(backup.selection()))
                 .toList();
-        Set<String> names = other.namesNotIn(backup);
-        names.removeIf(name -> !SnapshotContent.isOfApplications(name));
+        Set<String> names = other.dataNotIn(backup);
+        names.removeIf(name -> !NoUserData.isOfApplications(name));
         Stream.concat(
                         alike.stream().filter(other::isNewerThan).limit(1),
                         alike.reversed().stream()

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.catalog;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotSummary;
 import dev.shardwright.base.integrity.DoubtRule;
@@ -8,12 +9,14 @@ import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -236,6 +239,19 @@ public final class CatalogEntry {
         SortedSet<String> names = new TreeSet<>(names());
         names.removeAll(other.names());
         return names;
+    }
+
+    /** Those of {@link #namesNotIn} that a user would miss: no logs of the server, and nothing that ILM has only renamed. */
+    public SortedSet<String> dataNotIn(CatalogEntry other) {
+        SortedSet<String> names = namesNotIn(other);
+        names.removeIf(name -> NoUserData.isServerLog(name, true));
+        other.successors().values().forEach(earlier -> earlier.forEach(names::remove));
+        return names;
+    }
+
+    /** The earlier names of the indices that ILM has renamed. */
+    public SortedMap<String, List<String>> successors() {
+        return SnapshotNotes.successors(info(), index -> false);
     }
 
     public SnapshotContent content() {

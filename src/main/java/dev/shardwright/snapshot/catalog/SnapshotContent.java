@@ -42,14 +42,9 @@ public final class SnapshotContent {
         return Collections.unmodifiableSortedSet(names);
     }
 
-    /** Whether an index or data stream has a name without a dot. Elasticsearch and Kibana create the others. */
-    static boolean isOfApplications(String name) {
-        return !name.startsWith(".") && !NoUserData.isServerLog(name, true);
-    }
-
     /** The documents of applications; empty unless the snapshot carries the counts of all their indices. */
     public Optional<Long> documents() {
-        Predicate<String> isCounted = index -> isOfApplications(owners.getOrDefault(index, "."));
+        Predicate<String> isCounted = index -> NoUserData.isOfApplications(owners.getOrDefault(index, "."));
         long indices = info.indices().stream().filter(isCounted).count();
         long documents = 0;
         for (CarriedCounts.Group group : CarriedCounts.in(info)) {

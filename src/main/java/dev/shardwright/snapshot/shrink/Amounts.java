@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.shrink;
 
 import dev.shardwright.api.snapshot.ApplicationData;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Plural;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -23,13 +24,14 @@ public final class Amounts {
 
     private Amounts() {}
 
-    /** The indices whose own name, or that of their data stream, has no leading dot. Elasticsearch and Kibana create the others. */
+    /** The indices with data of applications, among them the members of such data streams. */
     public static List<String> indicesOfApplications(SnapshotInfo snapshot) {
         Set<String> streams = Set.copyOf(snapshot.dataStreams());
         Set<String> ofFeatures = Set.copyOf(snapshot.featureIndices());
         return snapshot.indices().stream()
                 .filter(index -> !ofFeatures.contains(index)
-                        && !MemberNames.stream(index, streams).orElse(index).startsWith("."))
+                        && NoUserData.isOfApplications(
+                                MemberNames.stream(index, streams).orElse(index)))
                 .toList();
     }
 
@@ -91,11 +93,18 @@ public final class Amounts {
 
     /** Whether more than half of the earlier data is gone. */
     public static boolean isDrop(ApplicationData earlier, ApplicationData later) {
-        if (isEmpty(earlier) || isEmpty(later)) {
-            return !isEmpty(earlier);
+        if (isEmpty(earlier)) {
+            return false;
         }
-        // An index that was closed meanwhile still has its documents.
-        if (earlier.documents() > 2 * later.documents() && earlier.uncounted() >= later.uncounted()) {
+        if (isEmpty(later)) {
+            // Only its size can show that an index without a count had documents.
+            return earlier.documents() > 0
+                    || (hasSize(earlier) && later.bytes() != null && earlier.bytes() > 2 * later.bytes());
+        }
+        // An index that was closed meanwhile still has its documents, and its size.
+        boolean mayBeUncounted = later.uncounted() > earlier.uncounted()
+                || (later.uncounted() > 0 && haveSizes(earlier, later) && later.bytes() >= earlier.bytes());
+        if (earlier.documents() > 2 * later.documents() && !mayBeUncounted) {
             return true;
         }
         if (!haveSizes(earlier, later) || earlier.bytes() <= 2 * later.bytes()) {

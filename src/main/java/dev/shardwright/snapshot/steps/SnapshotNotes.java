@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Copies;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.selection.IlmNames;
+import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.verification.BoundedJson;
@@ -15,7 +17,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a recovery must know, and Elasticsearch does not tell about a snapshot. Short notes are in its metadata. Longer ones are
@@ -71,6 +76,17 @@ public record SnapshotNotes(List<String> closed, Map<String, Mount> mounts, Stri
 
     private static int bytes(Map<String, String> metadata) {
         return Serialization.asJson(metadata).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /**
+     * The earlier names of the indices in a snapshot that ILM has renamed.
+     *
+     * @param isMounted adds to the mounted indices in its metadata, which has room for only a few
+     */
+    public static SortedMap<String, List<String>> successors(SnapshotInfo snapshot, Predicate<String> isMounted) {
+        Set<String> noted =
+                in(snapshot.metadata(), Map.of()).orElse(NONE).mounts().keySet();
+        return IlmNames.successors(snapshot.indices(), isMounted.or(noted::contains));
     }
 
     /** The notes of a snapshot; empty if it had some that cannot be read. */

@@ -46,6 +46,12 @@ public record Expressions(List<String> list) {
         return in;
     }
 
+    /** Whether an index is selected by a name that it had before ILM renamed it, and not excluded by its own. */
+    public boolean selectsEarlier(String name, List<String> earlier, boolean hidden) {
+        return earlier.stream().anyMatch(known -> selects(known, List.of(), hidden || known.startsWith(".")))
+                && list.stream().noneMatch(e -> e.startsWith("-") && Wildcards.match(e.substring(1), name));
+    }
+
     /** The names without patterns and exclusions. They should exist. */
     public Stream<String> plainNames() {
         return list.stream().filter(e -> !e.startsWith("-") && !isPattern(e));

@@ -26,6 +26,15 @@ public final class NoUserData {
         return (hidden || name.startsWith(".")) && LOGS.selects(name, false);
     }
 
+    /**
+     * Whether an index or data stream has data of applications. Elasticsearch, Kibana and the operator create the others.
+     *
+     * @param name for a backing index, the name of its data stream
+     */
+    public static boolean isOfApplications(String name) {
+        return !name.startsWith(".") && !isServerLog(name, true);
+    }
+
     static boolean hasNameOfCopy(String name) {
         return CopyName.PROOF.isOf(name) || CopyName.DRILL.isOf(name) || name.startsWith(MIGRATION);
     }

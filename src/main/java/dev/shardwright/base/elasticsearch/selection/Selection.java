@@ -9,6 +9,9 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.index.IndexList.Unreadable;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +122,7 @@ public record Selection(
             Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
         Set<String> copies = testCopies(list, streams);
         return of(
-                wanted,
+                withSuccessors(wanted, list),
                 new IndexList(
                         list.readable().stream()
                                 .filter(i -> !copies.contains(i.name()))
@@ -130,6 +133,28 @@ public record Selection(
                 streams.stream().filter(s -> !copies.contains(s.name())).toList(),
                 features,
                 dataOfUsers(list, streams));
+    }
+
+    /** Adds the indices that ILM has made of selected ones, and drops the names that are gone for that reason. */
+    private static Expressions withSuccessors(Expressions wanted, IndexList list) {
+        if (wanted.list().isEmpty()) {
+            return wanted;
+        }
+        Map<String, Candidate> indices = new HashMap<>();
+        Candidate.of(list).forEach(index -> indices.put(index.name(), index));
+        List<String> entries = new ArrayList<>(wanted.list());
+        // A mounted index has its earlier name as an alias.
+        IlmNames.successors(
+                        indices.keySet(),
+                        name -> !Collections.disjoint(
+                                IlmNames.earlier(name, true), indices.get(name).aliases()))
+                .forEach((name, earlier) -> {
+                    if (wanted.selectsEarlier(name, earlier, indices.get(name).hidden())) {
+                        entries.removeAll(earlier);
+                        entries.add(name);
+                    }
+                });
+        return new Expressions(entries);
     }
 
     /** The indices of a data stream are copies only together with it. */

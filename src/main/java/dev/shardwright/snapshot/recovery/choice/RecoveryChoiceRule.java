@@ -252,7 +252,7 @@ public final class RecoveryChoiceRule {
                 .filter(other -> other.recordsSelection() || other.series().isPresent())
                 .filter(other -> !other.selection().equals(chosen.selection()));
         return CatalogEntry.newestOfEach(candidates).stream()
-                .filter(other -> !other.namesNotIn(chosen).isEmpty())
+                .filter(other -> !other.dataNotIn(chosen).isEmpty())
                 .toList();
     }
 

@@ -127,7 +127,7 @@ record RecoveryText(SnapshotCatalog catalog, OtherRepositories others, WantedSna
 
     private String withContent(CatalogEntry snapshot, CatalogEntry other) {
         List<String> lacking = new ArrayList<>(other.stateNotIn(snapshot));
-        lacking.addAll(other.namesNotIn(snapshot));
+        lacking.addAll(other.dataNotIn(snapshot));
         var documents = snapshot.content().documents();
         return describe(snapshot)
                 + (documents.isPresent() && snapshot.isComplete()
@@ -206,7 +206,7 @@ record RecoveryText(SnapshotCatalog catalog, OtherRepositories others, WantedSna
         Set<String> named = new HashSet<>();
         List<String> places = new ArrayList<>();
         snapshots.sorted(Comparator.comparing(CatalogEntry::start).reversed()).forEachOrdered(other -> {
-            Set<String> names = other.namesNotIn(chosen);
+            Set<String> names = other.dataNotIn(chosen);
             names.removeAll(named);
             if (named.addAll(names)) {
                 places.add(listed(names) + " (in " + ShortText.of(other.name(), 255) + ")");

@@ -55,6 +55,7 @@ record DeletionAdvice(SnapshotRepository repository, CatalogEntry fuller, Catalo
     private List<String> lost() {
         Map<String, List<String>> earlier = indicesByName(fuller);
         Map<String, List<String>> later = indicesByName(after);
+        after.successors().forEach((index, names) -> names.forEach(name -> later.putIfAbsent(name, List.of(index))));
         Comparator<String> byLostBytes = Comparator.comparingLong(
                 name -> bytes(fuller, earlier.get(name)) - bytes(after, later.getOrDefault(name, List.of())));
         return earlier.keySet().stream()

@@ -165,7 +165,7 @@ record StopAdvice(
         }
         CatalogEntry own = backup.orElseThrow();
         boolean savesMore =
-                own.namesNotIn(other).isEmpty() && !other.namesNotIn(own).isEmpty();
+                own.dataNotIn(other).isEmpty() && !other.dataNotIn(own).isEmpty();
         return (savesMore ? Stream.of(other, own) : Stream.of(own, other))
                 .filter(one -> others.nameOf(one).isEmpty() && (isCopy || !isOfDeletedSchedule(one)))
                 .flatMap(one -> one.series().stream())

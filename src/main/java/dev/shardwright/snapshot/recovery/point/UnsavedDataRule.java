@@ -5,6 +5,7 @@ import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
+import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -96,6 +97,8 @@ record UnsavedDataRule(
         Set<String> lacking = living.savedBy(List.of());
         snapshot.names().forEach(lacking::remove);
         snapshot.info().indices().forEach(lacking::remove);
+        // An index that ILM has renamed since comes back under its earlier name.
+        lacking.removeIf(name -> IlmNames.earlier(name, false).stream().anyMatch(snapshot.names()::contains));
         Set<String> notExcluded = living.savedBy(Stream.concat(Stream.of("*"), patterns.orElse(List.of()).stream())
                 .toList());
         Set<String> arrived = patterns.map(this::selectedBy).orElse(Set.of());

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.RunRange;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
@@ -96,7 +97,7 @@ final class NotRestoredRule {
     private static boolean hasIndicesOf(CatalogEntry source, CatalogEntry older) {
         boolean isWider = source.isOfCluster() && (older.isOfCluster() || older.hasOnlyExclusions());
         return source.selection().equals(older.selection())
-                || older.namesNotIn(source).stream().allMatch(name -> isWider && !name.startsWith("."));
+                || older.namesNotIn(source).stream().allMatch(name -> isWider && NoUserData.isOfApplications(name));
     }
 
     private static List<RunRange> ranges(Stream<String> snapshots, Set<String> replaced) {

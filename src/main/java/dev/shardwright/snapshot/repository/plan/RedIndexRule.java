@@ -6,6 +6,7 @@ import dev.shardwright.api.RedIndices.Source;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.integrity.SnapshotTrust;
@@ -43,8 +44,6 @@ public record RedIndexRule(
 
     /** A snapshot may not list the system data streams of Fleet with their feature. */
     private static final Pattern OF_FLEET = Pattern.compile("[.]ds-[.]fleet-(actions-results|fileds-).*");
-
-    private static final Pattern RENAMED_BY_LIFECYCLE = Pattern.compile("(shrink|downsample)-.*");
 
     public RedIndices choose(SnapshotCatalog catalog, List<RedIndex> red) {
         Set<RedIndex> open = new LinkedHashSet<>(red);
@@ -155,8 +154,7 @@ public record RedIndexRule(
     }
 
     private static RedIndexChoice lacking(String index, String note) {
-        boolean mayBeRenamed =
-                note == null && RENAMED_BY_LIFECYCLE.matcher(index).matches();
+        boolean mayBeRenamed = note == null && !IlmNames.earlier(index, false).isEmpty();
         return new RedIndexChoice(
                 new Index(
                         index,

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.elasticsearch.answer.ErrorOrigin;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.answer.OriginRule;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.snapshot.HiddenData;
@@ -55,7 +56,7 @@ public final class DispensableRule {
         Map<String, String> found = new TreeMap<>();
         for (String index : record.targets().keySet()) {
             List<String> owners = requested.contains(index) ? List.of(index) : members.streamsOf(index);
-            if (owners.size() == 1 && hasDot(owners.getFirst()) && (!isKnown || hidden.has(owners.getFirst()))) {
+            if (owners.size() == 1 && isAuxiliary(owners.getFirst()) && (!isKnown || hidden.has(owners.getFirst()))) {
                 found.put(index, owners.getFirst());
             }
         }
@@ -63,11 +64,11 @@ public final class DispensableRule {
     }
 
     /**
-     * Whether a name begins with a dot, and is not of security. A former backing index is judged by the name of its
+     * Whether a name is neither of applications nor of security. A former backing index is judged by the name of its
      * data stream, because it keeps its dot although it has data of an application.
      */
-    private static boolean hasDot(String name) {
-        return MemberNames.stream(name).orElse(name).startsWith(".") && !isOfSecurity(name);
+    private static boolean isAuxiliary(String name) {
+        return !NoUserData.isOfApplications(MemberNames.stream(name).orElse(name)) && !isOfSecurity(name);
     }
 
     /** The requested names of the hidden data that a message mentions. */

@@ -143,4 +143,28 @@ class SelectionTest {
         return new IndexDetails(
                 name, "u", true, false, Optional.of(false), 1, 1, 0, List.of(), Map.of(NewRestore.COPY_OF, "uid"));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "day-*           | day-4,downsample-1h-day-1,partial-day-3,shrink-xgng-day-2",
+                "day-1           | downsample-1h-day-1",
+                "day-*,-day-1    | day-4,partial-day-3,shrink-xgng-day-2",
+                "day-*,-shrink-* | day-4,downsample-1h-day-1,partial-day-3"
+            })
+    void aBackupKeepsWhatIlmHasRenamed(String list, String names) {
+        List<IndexDetails> indices = List.of(
+                index("downsample-1h-day-1", false, Optional.of(false)),
+                index("shrink-xgng-day-2", false, Optional.of(false), "day-2"),
+                index("partial-day-3", false, Optional.of(false), "day-3"),
+                index("day-4", false, Optional.of(false)),
+                index("restored-day-4", false, Optional.of(false)));
+
+        Selection saved =
+                Selection.forBackup(new Expressions(split(list)), new IndexList(indices, List.of()), List.of(), true);
+
+        assertThat(saved.names()).containsExactlyElementsOf(split(names));
+        assertThat(saved.missing()).isEmpty();
+    }
 }

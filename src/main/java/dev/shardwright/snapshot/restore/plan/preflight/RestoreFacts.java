@@ -6,8 +6,10 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,8 +92,7 @@ public record RestoreFacts(
     /** Elasticsearch creates some indices by itself, and their names show that. */
     public boolean hasNoUserData() {
         return indexNames()
-                .allMatch(name -> (name.startsWith(".") && !name.startsWith(".ds-"))
-                        || name.startsWith(".ds-.")
-                        || name.startsWith(".ds-ilm-history-"));
+                .noneMatch(index -> NoUserData.isOfApplications(
+                        streamOf(index).or(() -> MemberNames.stream(index)).orElse(index)));
     }
 }

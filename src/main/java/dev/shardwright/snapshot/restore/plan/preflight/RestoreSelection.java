@@ -11,6 +11,7 @@ import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.record.CoverageBuilder;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
+import dev.shardwright.snapshot.steps.SnapshotNotes;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class RestoreSelection {
     private final StreamMembers members;
     private final HiddenData hidden;
 
+    /** The earlier names of the indices that ILM has renamed. */
+    private final Map<String, List<String>> successors;
+
     /** Whether each index and data stream of the cluster is hidden, or may be. */
     private final Map<String, Boolean> existing = new TreeMap<>();
 
@@ -61,6 +65,7 @@ public final class RestoreSelection {
         this.plainNames = wanted.plainNames().collect(Collectors.toSet());
         this.members = new StreamMembers(snapshot, counts);
         this.hidden = HiddenData.in(snapshot.metadata());
+        this.successors = SnapshotNotes.successors(snapshot, this::isMounted);
         facts.indices().forEach(index -> existing.put(index.name(), index.hidden()));
         facts.unreadable().forEach(index -> existing.put(index.name(), true));
         facts.streams().forEach(stream -> existing.put(stream.name(), stream.hidden()));
@@ -140,7 +145,9 @@ public final class RestoreSelection {
     }
 
     private boolean isSelectedIndex(String index) {
-        if (!selects(index) || isLeftToFeatures(index)) {
+        boolean isSuccessor = wanted.selectsEarlier(index, successors.getOrDefault(index, List.of()), false)
+                && !facts.leftOut().contains(index);
+        if (!(selects(index) || isSuccessor) || isLeftToFeatures(index)) {
             return false;
         }
         Optional<String> excluded =
@@ -272,6 +279,13 @@ public final class RestoreSelection {
                 || counts.map(c -> c.indices().get(index))
                         .flatMap(IndexCount::mount)
                         .isPresent();
+    }
+
+    /** The index that ILM has made of one that the snapshot lacks. */
+    Optional<String> successorOf(String index) {
+        return successors.keySet().stream()
+                .filter(name -> successors.get(name).contains(index))
+                .findFirst();
     }
 
     /** Whether spec.indices selects nothing. */

@@ -9,6 +9,7 @@ import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.Counts;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,19 +52,26 @@ record RestoreTargets(
             List<Obstacle> obstacles) {
         RestoreSelection selection = new RestoreSelection(spec, snapshot, counts, facts);
         Coverage coverage = selection.coverage();
-        List<String> missing = new Expressions(spec.indices())
-                .plainNames()
-                .filter(n -> !snapshot.indices().contains(n)
-                        && !snapshot.dataStreams().contains(n))
-                .map(name -> withIndicesOfAlias(name, counts, facts))
-                .toList();
+        List<String> missing = new ArrayList<>();
+        for (String name : new Expressions(spec.indices()).plainNames().toList()) {
+            Optional<String> successor = selection.successorOf(name);
+            if (successor.isPresent()) {
+                obstacles.add(new Obstacle(
+                        SnapshotReason.IndexMissing,
+                        "spec.indices: a lifecycle has moved the documents of " + name + " to another index: name "
+                                + successor.get() + " in its place"));
+            } else if (!snapshot.indices().contains(name)
+                    && !snapshot.dataStreams().contains(name)) {
+                missing.add(withIndicesOfAlias(name, counts, facts));
+            }
+        }
         if (!missing.isEmpty()) {
             obstacles.add(new Obstacle(
                     SnapshotReason.IndexMissing,
                     "spec.indices: the snapshot does not contain " + String.join(", ", missing)
                             + ": correct the list"));
         }
-        if (selection.isEmpty()) {
+        if (selection.isEmpty() && (obstacles.isEmpty() || !missing.isEmpty())) {
             checkOnlyState(spec, snapshot, coverage, obstacles);
         }
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));

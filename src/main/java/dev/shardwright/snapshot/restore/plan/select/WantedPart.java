@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ public record WantedPart(RestoreSpec spec) {
         return new Expressions(spec.indices()).plainNames();
     }
 
-    /** Whether it has all that the spec names. A snapshot of only a feature is not a backup of the indices. */
+    /** Whether it has all that the spec names, if only under the names that ILM has given. A snapshot of only a feature is not a backup of the indices. */
     public boolean isIn(CatalogEntry snapshot) {
         boolean hasState = snapshot.summary().featureStates().containsAll(Features.of(spec))
                 && (!spec.includeGlobalState()
@@ -40,7 +41,7 @@ public record WantedPart(RestoreSpec spec) {
         if (!hasState || Features.excludesAllIndices(spec)) {
             return hasState;
         }
-        Set<String> names = names(snapshot).collect(Collectors.toSet());
+        Set<String> names = knownNames(snapshot);
         return hasAllIndices()
                 ? Features.hasOtherIndices(snapshot.info())
                 : plainNames().allMatch(names::contains)
@@ -49,7 +50,7 @@ public record WantedPart(RestoreSpec spec) {
 
     /** What a snapshot lacks for which {@link #isIn} is false, in words. */
     public String lackedBy(CatalogEntry snapshot) {
-        Set<String> names = names(snapshot).collect(Collectors.toSet());
+        Set<String> names = knownNames(snapshot);
         List<String> lacked = plainNames().filter(name -> !names.contains(name)).toList();
         return lacked.isEmpty() ? "what the Restore selects" : ChoiceText.listed(lacked);
     }
@@ -64,12 +65,15 @@ public record WantedPart(RestoreSpec spec) {
 
     /** The selected names that one snapshot has, and the other lacks. */
     List<String> onlyIn(CatalogEntry one, CatalogEntry other) {
-        Set<String> others = names(other).collect(Collectors.toSet());
+        Set<String> others = knownNames(other);
         return selected(one).filter(name -> !others.contains(name)).sorted().toList();
     }
 
     /** The end of a refusal: the snapshot that fits and is nearest by name, schedule and time. */
     public String hint(SnapshotCatalog catalog, String refused) {
+        if (catalog.newestFirst().stream().anyMatch(one -> one.name().equals(refused) && hasRenamed(one))) {
+            return ""; // The refusal has the new name. A snapshot with the old one would lack the last documents.
+        }
         WantedSnapshot wanted = WantedSnapshot.forRestore(spec);
         List<CatalogEntry> others = catalog.newestFirst().stream()
                 .filter(snapshot -> snapshot.isComplete() && !snapshot.name().equals(refused))
@@ -120,11 +124,26 @@ public record WantedPart(RestoreSpec spec) {
     private Stream<String> selected(CatalogEntry snapshot) {
         HiddenData hidden = HiddenData.in(snapshot.summary().metadata());
         Expressions wanted = new Expressions(spec.indices());
-        return names(snapshot)
-                .filter(name -> wanted.selects(
-                        name,
-                        name.startsWith(".")
-                                || (hidden.has(name) && !spec.indices().contains(".*"))));
+        Map<String, List<String>> successors = snapshot.successors();
+        return names(snapshot).filter(name -> {
+            boolean isHidden = hidden.has(name) && !spec.indices().contains(".*");
+            return wanted.selects(name, isHidden || name.startsWith("."))
+                    || wanted.selectsEarlier(name, successors.getOrDefault(name, List.of()), isHidden);
+        });
+    }
+
+    private boolean hasRenamed(CatalogEntry snapshot) {
+        return snapshot.isComplete()
+                && isIn(snapshot)
+                && !names(snapshot)
+                        .collect(Collectors.toSet())
+                        .containsAll(plainNames().toList());
+    }
+
+    private static Set<String> knownNames(CatalogEntry snapshot) {
+        return Stream.concat(
+                        names(snapshot), snapshot.successors().values().stream().flatMap(List::stream))
+                .collect(Collectors.toSet());
     }
 
     private static Stream<String> names(CatalogEntry snapshot) {
