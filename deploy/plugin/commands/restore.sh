@@ -9,7 +9,8 @@ Usage: kubectl shardwright restore NAME INDEX...
 
 It lists the snapshots with their numbers of documents, restores the newest one, and waits until the documents are counted.
 If an earlier snapshot has much more data, it asks which one you want. Without a terminal, it then restores nothing.
-An INDEX can be a pattern in quotation marks, such as 'logs-*', but no alias. Restored indices have no lifecycle policy.
+An INDEX can be a pattern in quotation marks, such as 'logs-*', but no alias. No lifecycle deletes restored indices
+until you run the command that is printed at the end.
 After the loss of a whole cluster, apply its manifests again: with spec.restoreFrom, it restores itself.
 
 Options:

@@ -9,7 +9,7 @@ import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.steps.SnapshotNotes;
+import dev.shardwright.snapshot.verification.SnapshotNotes;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -389,4 +389,20 @@ class RestoreCommandTest {
         assertThat(refused("restore", "search", "orders").output()).contains("kubectl shardwright start search -n ");
         assertThat(operator.created).isEmpty();
     }
+
+    @Test
+    void requestsThatResumeLifecyclesStayOneCommand() {
+        String request = "kubectl shardwright es search PUT /%s/_settings -n " + user.namespace();
+        afterTheCheck(STARTED
+                + ended(
+                        true,
+                        "Verified",
+                        "7 documents. To resume: " + request.formatted("a") + " && " + request.formatted("b")));
+
+        String context = user.kubectl("config", "current-context").strip();
+        String pasted = request + " --context=" + context;
+
+        assertThat(user.run("restore", "search", "orders", "--context", context).output())
+                .endsWith("To resume:\n  " + pasted.formatted("a") + " && " + pasted.formatted("b") + "\n");
+    }
 }

@@ -7,7 +7,7 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.steps.SnapshotNotes;
+import dev.shardwright.snapshot.verification.SnapshotNotes;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import java.util.Optional;

@@ -12,7 +12,6 @@ import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
-import dev.shardwright.snapshot.steps.SnapshotNotes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

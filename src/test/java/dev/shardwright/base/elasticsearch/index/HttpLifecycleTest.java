@@ -52,6 +52,28 @@ class HttpLifecycleTest extends OneDataServerTest {
     }
 
     @Test
+    void theStateOfARestoredIndexStillNamesItsPolicy() {
+        server.answers(200, LifecycleCalls.STATES);
+        assertThat(acceptedValue(api.policyStates(List.of("a"))))
+                .isEqualTo(Map.of(
+                        "a",
+                        new PolicyState(
+                                Optional.of("month"),
+                                "complete",
+                                "complete",
+                                Optional.of(Instant.ofEpochMilli(1799392564589L)),
+                                Optional.of(Instant.ofEpochMilli(1799392564407L)))));
+    }
+
+    @Test
+    void aRolloverMustBeConfirmed() {
+        server.answers(200, LifecycleCalls.ROLLED_OVER);
+        assertThat(acceptedValue(api.rollOverStream("logs"))).isEqualTo(".ds-logs-2027.01.08-000003");
+        server.answers(200, LifecycleCalls.ROLLED_OVER.replace("\"rolled_over\":true", "\"rolled_over\":false"));
+        assertThat(failure(api.rollOverStream("logs")).problem()).isEqualTo(FailureKind.MALFORMED);
+    }
+
+    @Test
     void parsesPoliciesOfOpenSearch() {
         server.answers(200, LifecycleCalls.POLICIES);
         assertThat(acceptedValue(api.policies(List.of("a", "b", "unlisted"))))

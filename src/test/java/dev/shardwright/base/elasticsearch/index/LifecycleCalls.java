@@ -32,6 +32,16 @@ public final class LifecycleCalls {
             {"metadata":{"cluster_uuid":"k3ozFkIASrq","indices":{"a":{"rollover_info":{"x":{"time":1795326401588},
             "y":{"time":1795326400000}}}}}}""";
 
+    /** From 8.15.1 with its own ILM, after a restore without the policies. */
+    static final String STATES = """
+            {"metadata":{"cluster_uuid":"k3ozFkIASrq","indices":{"a":{"ilm":{
+            "phase_definition":"{\\"policy\\":\\"month\\",\\"version\\":1,\\"modified_date_in_millis\\":1799392562050}",
+            "action":"complete","step":"complete","creation_date":"1799392564407","step_time":"1799392564589"}}}}}""";
+
+    static final String ROLLED_OVER = """
+            {"acknowledged":true,"shards_acknowledged":true,"old_index":".ds-logs-2027.01.08-000002",
+            "new_index":".ds-logs-2027.01.08-000003","rolled_over":true,"dry_run":false,"lazy":false,"conditions":{}}""";
+
     static final String POLICIES = """
             {"a":{"index.plugins.index_state_management.policy_id":"hot-warm",
             "index.opendistro.index_state_management.policy_id":"hot-warm","index":"a","policy_id":"hot-warm",
@@ -71,6 +81,25 @@ public final class LifecycleCalls {
                                 + "&master_timeout=3s&flat_settings=true&filter_path=state_uuid,metadata.cluster_uuid,"
                                 + "metadata.indices.*.rollover_info.*.time ",
                         ROLLOVERS),
+                slow(
+                        "states of ILM",
+                        api -> api.policyStates(List.of("a")),
+                        "GET /_cluster/state/version,metadata/a?ignore_unavailable=true&expand_wildcards=all"
+                                + "&master_timeout=3s&flat_settings=true&filter_path=state_uuid,metadata.cluster_uuid,"
+                                + "metadata.indices.*.ilm.phase_definition,metadata.indices.*.ilm.action,"
+                                + "metadata.indices.*.ilm.step,metadata.indices.*.ilm.step_time,"
+                                + "metadata.indices.*.ilm.creation_date ",
+                        STATES),
+                slow(
+                        "removal of a policy",
+                        api -> api.removePolicy("a"),
+                        "POST /a/_ilm/remove ",
+                        "{\"has_failures\":false,\"failed_indexes\":[]}"),
+                slow(
+                        "rollover",
+                        api -> api.rollOverStream("logs"),
+                        "POST /logs/_rollover?wait_for_active_shards=0 ",
+                        ROLLED_OVER),
                 slow("policies", api -> api.policies(List.of("a", "b")), "GET /_plugins/_ism/explain/a,b ", POLICIES),
                 slow(
                         "newest dates",

@@ -68,6 +68,17 @@ class StoredRestoreFormatsTest {
     }
 
     @Test
+    void policiesThatIndicesNoLongerShow() {
+        String stored = """
+                {"guessed":false,"onlyState":false,"marked":false,\
+                "policies":{"a":{"policy":"month","settings":{"index.lifecycle.rollover_alias":"app"}},"b":{"policy":"day"}}}""";
+
+        assertThat(PackedJson.pack(
+                        PackedJson.unpack(stored, Coverage.class).known().orElseThrow()))
+                .isEqualTo(stored);
+    }
+
+    @Test
     void compressedRecord() {
         assertThat(inStatus("restore.record.compressed"))
                 .isEqualTo(inStatus("restore.record").withMarks(Map.of("long", "x".repeat(4000))));

@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.steps;
+package dev.shardwright.snapshot.verification;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Copies;
@@ -8,9 +8,6 @@ import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.verification.BoundedJson;
-import dev.shardwright.snapshot.verification.Mount;
-import dev.shardwright.snapshot.verification.PackedJson;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
