@@ -64,6 +64,9 @@ public final class SnapshotMetadata {
     /** Is "true" if it has the name of a schedule's run, but a user has taken it. No retention deletes it then. */
     public static final String MANUAL = Names.GROUP + "/manual";
 
+    /** The runs that a user has taken out of retention: see KeptRuns. */
+    public static final String KEPT = Names.GROUP + "/kept";
+
     /** The numbers of its documents: see CarriedCounts. */
     public static final String COUNTS = Names.GROUP + "/counts";
 

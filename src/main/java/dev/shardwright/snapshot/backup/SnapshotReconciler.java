@@ -69,6 +69,7 @@ public final class SnapshotReconciler extends WorkflowReconciler<Snapshot, Snaps
                         .withSecondaryToPrimaryMapper(schedule -> Set.of())
                         .build(),
                 context);
+        kubernetes.addCache(Snapshot.class, context.getPrimaryCache());
         kubernetes.addCache(SnapshotRepository.class, repositories);
         kubernetes.addCache(SnapshotSchedule.class, schedules);
         references = new SnapshotReferences(kubernetes);

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.AutoscalingStatus;
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -8,6 +9,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
+import dev.shardwright.base.kubernetes.errors.Unreadable;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.snapshot.ClusterSchedules;
@@ -51,6 +53,19 @@ final class SnapshotReferences implements WorkflowReconciler.RelatedObjects {
         return repository(snapshot)
                 .map(new ClusterSchedules(kubernetes)::beside)
                 .orElse(List.of());
+    }
+
+    /** The Snapshots in all repositories of its cluster. */
+    List<Snapshot> ofSameCluster(Snapshot snapshot) {
+        Optional<ClusterRef> cluster = clusterRef(snapshot);
+        return kubernetes.allCached(Snapshot.class, snapshot.getMetadata().getNamespace()).stream()
+                .filter(other ->
+                        Unreadable.in(other).isEmpty() && clusterRef(other).equals(cluster))
+                .toList();
+    }
+
+    private Optional<ClusterRef> clusterRef(Snapshot snapshot) {
+        return repository(snapshot).map(repository -> repository.getSpec().clusterRef());
     }
 
     /** The sizes that autoscaling has chosen for the pools of an ElasticCluster. */

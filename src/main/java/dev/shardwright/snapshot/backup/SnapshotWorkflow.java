@@ -31,6 +31,7 @@ import dev.shardwright.snapshot.RecordedSizes;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.backup.plan.SnapshotStatusFactory;
 import dev.shardwright.snapshot.repository.plan.Registration;
+import dev.shardwright.snapshot.steps.KeptRuns;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.steps.TransferProgress;
@@ -315,6 +316,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
                             .map(schedule -> schedule.getMetadata().getName())
                             .toList()));
             RecordedSizes.store(references.poolSizes(run.resource()), marks);
+            KeptRuns.store(references.ofSameCluster(run.resource()), marks, cluster);
         }
         CarriedCounts.text(counts, marks).ifPresent(text -> marks.put(SnapshotMetadata.COUNTS, text));
         return new NewSnapshot(

@@ -28,6 +28,7 @@ import dev.shardwright.snapshot.schedule.plan.ScheduleChange;
 import dev.shardwright.snapshot.schedule.plan.SchedulePlan;
 import dev.shardwright.snapshot.schedule.plan.ScheduleView;
 import dev.shardwright.snapshot.schedule.plan.ScheduleView.Failure;
+import dev.shardwright.snapshot.steps.KeptRuns;
 import dev.shardwright.snapshot.steps.SnapshotCatalogReader;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -169,11 +170,12 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
 
     private void inherit(SnapshotRepository repository, EarlierSnapshots earlier) {
         SnapshotSchedule schedule = run.resource();
-        List<CatalogEntry> snapshots = SnapshotCatalogReader.readOnce(
-                        cluster(Optional.of(repository)), Registration.name(repository))
+        TargetCluster cluster = cluster(Optional.of(repository));
+        List<CatalogEntry> snapshots = SnapshotCatalogReader.readOnce(cluster, Registration.name(repository))
                 .newestFirst();
+        KeptRuns kept = KeptRuns.inherit(snapshots, cluster);
         List<Snapshot> existing = objects.live(schedule).snapshots();
-        InheritanceRule.runs(schedule, earlier, snapshots).stream()
+        InheritanceRule.runs(schedule, earlier, snapshots, kept).stream()
                 .filter(old -> ScheduleView.named(old.getMetadata().getName(), existing)
                         .isEmpty())
                 .forEach(old -> objects.create(schedule, old));

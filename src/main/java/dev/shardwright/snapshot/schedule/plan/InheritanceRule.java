@@ -8,6 +8,7 @@ import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.steps.KeptRuns;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,9 +52,9 @@ public final class InheritanceRule {
                 .map(earlier -> new ScheduleChange.Inherit(view.repository().orElseThrow(), earlier));
     }
 
-    /** The Snapshots for those of the last writer, and of clusters that ran in its place before. Each finds its snapshot. */
+    /** The Snapshots for those of the last writer, and of clusters that ran in its place before. Each finds its snapshot. A run that a user has kept gets none. */
     public static List<Snapshot> runs(
-            SnapshotSchedule schedule, EarlierSnapshots earlier, List<CatalogEntry> snapshots) {
+            SnapshotSchedule schedule, EarlierSnapshots earlier, List<CatalogEntry> snapshots, KeptRuns kept) {
         Predicate<CatalogEntry> ofWriter = snapshot -> snapshot.cluster().equals(Optional.of(earlier.writer()));
         Set<String> homes = snapshots.stream()
                 .filter(ofWriter)
@@ -65,6 +66,7 @@ public final class InheritanceRule {
                 .filter(snapshot -> !snapshot.cluster().equals(Optional.of(earlier.foundBy())))
                 .filter(snapshot -> snapshot.metadata(SnapshotMetadata.MANUAL).isEmpty())
                 .flatMap(snapshot -> run(schedule, snapshot).stream())
+                .filter(run -> !kept.contains(run.getMetadata().getName()))
                 .filter(run -> !earlier.keeps(
                         schedule.getMetadata().getName(), run.getMetadata().getName()))
                 .toList();

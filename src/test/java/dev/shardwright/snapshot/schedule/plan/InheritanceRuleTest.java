@@ -12,6 +12,7 @@ import dev.shardwright.fakes.FakeCatalog;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.schedule.Scene;
+import dev.shardwright.snapshot.steps.KeptRuns;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +94,8 @@ class InheritanceRuleTest {
         assertThat(InheritanceRule.runs(
                         scene.schedule,
                         earlier(true, true),
-                        FakeCatalog.of(List.of(manual)).newestFirst()))
+                        FakeCatalog.of(List.of(manual)).newestFirst(),
+                        KeptRuns.NONE))
                 .isEmpty();
     }
 
@@ -122,14 +124,15 @@ class InheritanceRuleTest {
                         .info(Instant.MAX))
                 .toList();
         assertThat(InheritanceRule.runs(
-                        scene.schedule, earlier(true, true), FakeCatalog.of(all).newestFirst()))
+                        scene.schedule, earlier(true, true), FakeCatalog.of(all).newestFirst(), KeptRuns.NONE))
                 .allMatch(Origin::isCopy)
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactlyInAnyOrder("nightly-20261101-020000", "nightly-20261103-020000");
         assertThat(InheritanceRule.runs(
                         scene.schedule,
                         keeping("nightly-20261102-020000", "nightly-20261103-020000"),
-                        FakeCatalog.of(all).newestFirst()))
+                        FakeCatalog.of(all).newestFirst(),
+                        KeptRuns.NONE))
                 .extracting(run -> run.getMetadata().getName())
                 .containsExactly("nightly-20261101-020000");
     }
