@@ -61,7 +61,8 @@ spec:
                   description: "Deprecated: use succeeds. true: the cluster writes\
                     \ although another cluster writes to the same storage location,\
                     \ or has done so, which can damage all snapshots. It has no effect\
-                    \ on a cluster that has formed with restoreFrom. Default false."
+                    \ on a cluster that has formed with restoreFrom, and opens the\
+                    \ Services of no new cluster. Default false."
                   type: boolean
                 azure:
                   description: A container of Azure Blob Storage.
@@ -432,9 +433,11 @@ spec:
                   type: object
                   nullable: true
                 succeeds:
-                  description: "UUID of the cluster that has written here last, and\
+                  description: "Names the cluster that has written here last, and\
                     \ will never run again. This cluster then writes in its place.\
-                    \ The reason SecondWriter has the command. Restore its data first."
+                    \ A new cluster without restoreFrom starts empty, so restore the\
+                    \ data first. The reasons SecondWriter and RecoveryBlocked have\
+                    \ the command with the value."
                   maxLength: 64
                   minLength: 1
                   type: string
@@ -675,8 +678,8 @@ spec:
                     it again.
                   type: string
                 recovery:
-                  description: "What it has for spec.restoreFrom, while its cluster\
-                    \ waits for the data."
+                  description: "What it has for a new cluster, while that serves no\
+                    \ client yet."
                   properties:
                     alternatives:
                       description: "The snapshots before it, each with its end."
@@ -741,6 +744,13 @@ spec:
                       description: "How many snapshots the repository has, in any\
                         \ state."
                       type: integer
+                    startedAt:
+                      description: When it began (RFC 3339).
+                      type: string
+                    writer:
+                      description: "Only without spec.restoreFrom: the value for spec.succeeds,\
+                        \ if the repository has backups of another cluster."
+                      type: string
                   type: object
                 recoveryPoint:
                   description: What a recovery of its cluster from this repository

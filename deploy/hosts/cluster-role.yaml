@@ -1,4 +1,5 @@
 # Before a node stops, the operator checks that a host can take its changed pod. It also reads the zones of hosts.
+# Before a recovery, it looks for retained volumes with newer data.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,7 +10,7 @@ rules:
     verbs: [get, list, watch]
   - apiGroups: [""]
     resources: [persistentvolumes]
-    verbs: [get]
+    verbs: [get, list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

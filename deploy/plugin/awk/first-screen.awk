@@ -14,7 +14,7 @@ function loss(   snapshot_age) {
     if (outcome == "Restores" && started != "") return "costs the writes of the last " age(started) " (snapshot " snapshot " in esrepo/" repository ")"
     snapshot_age = started == "" ? "" : " (snapshot " snapshot " is " age(started) " old)"
     if (outcome ~ /^StartsEmpty/) return "is not recovered by itself" snapshot_age (point == "" ? "" : ": " point)
-    if (outcome ~ /^Stops/) return "needs your choice of a snapshot" snapshot_age (point == "" ? "" : ": " point)
+    if (outcome ~ /^Stops/) return "needs your choice" snapshot_age (point == "" ? "" : ": " point)
     return point == "" ? "has an unknown cost" : point
 }
 # Without permission to list the schedules, nothing is known about drills.

@@ -331,7 +331,7 @@
     with: '"products*"'
 - title: Remove restoreFrom now that the cluster runs
   label: harmful
-  why: A lost cluster would start empty.
+  why: A lost cluster would not be recovered.
   edits:
   - file: search/cluster.yaml
     replace: |2

@@ -221,8 +221,9 @@ public enum ConditionReason implements Reason {
     RecoveryBlocked(
             Stalled,
             "True",
-            "`spec.restoreFrom` cannot bring the data back, so the cluster serves no client",
-            "correct the repository, or choose a snapshot: see [if the recovery"
+            "a new cluster serves no client: `spec.restoreFrom` cannot bring the data back, or it is missing and a"
+                    + " repository may have the backups of a lost cluster",
+            "add `spec.restoreFrom`, correct the repository, or choose a snapshot: see [if the recovery"
                     + " stops](disaster-recovery.md#if-the-recovery-stops)"),
     WaitingForRepository(
             Stalled,
@@ -285,7 +286,7 @@ public enum ConditionReason implements Reason {
     Recovering(
             Set.of(Ready, Stalled),
             "False",
-            "the cluster began on empty volumes, and the data of `spec.restoreFrom` is not back yet",
+            "the cluster began on empty volumes, and its repositories have not been read yet, or its data is not back",
             "wait. To follow the recovery, run " + CommonHelp.WATCH),
     NodesMissing(
             Ready,

@@ -15,7 +15,7 @@ public enum ConnectionReason implements ExplainedReason {
             Later, "the ElasticCluster has not formed yet", "wait until it has formed. " + CommonHelp.ASK_CLUSTER),
     ClusterRestoring(
             Urgency.Never,
-            "the ElasticCluster waits for the data of `spec.restoreFrom`",
+            "the ElasticCluster is new, and waits until its repositories are read, or its data is back",
             "wait for the recovery. To follow it, run " + CommonHelp.WATCH),
     // It is known that a hibernated cluster does no work for a resource.
     ClusterHibernated(

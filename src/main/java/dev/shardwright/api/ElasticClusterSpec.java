@@ -176,7 +176,8 @@ public record ElasticClusterSpec(
         @JsonPropertyDescription(
                 "If the cluster forms on empty volumes, it gets its newest complete backup from this repository before"
                         + " it serves clients. If another snapshot may be better, it stops and asks you to choose. It has no effect"
-                        + " on a cluster that exists, so keep it in Git from the first day.")
+                        + " on a cluster that has served, so keep it in Git from the first day. Default: a new cluster"
+                        + " whose writable repository has backups of another one serves no client, and asks.")
         RestoreFrom restoreFrom,
 
         @Reported

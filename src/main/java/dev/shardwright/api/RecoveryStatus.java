@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Collection;
 import java.util.List;
 
-/** What spec.restoreFrom has done. */
+/** How a cluster that formed on empty volumes, with spec.restoreFrom or a writable repository, got its data. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RecoveryStatus(
         @JsonPropertyDescription(

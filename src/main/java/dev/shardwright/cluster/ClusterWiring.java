@@ -40,6 +40,7 @@ import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.recovery.ClusterBackups;
+import dev.shardwright.cluster.recovery.ReleasedVolumes;
 import dev.shardwright.cluster.users.RoleWatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -113,6 +114,7 @@ final class ClusterWiring implements AutoCloseable {
         backups = new ClusterBackups(
                 api,
                 references::recoveries,
+                new ReleasedVolumes(client)::of,
                 pauseEnd,
                 new BackgroundReads<>(clock, BackgroundReads.threads("pause-end"), failure -> failure, changed));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);

@@ -12,6 +12,7 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.spec.PendingUpgrade;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.recovery.RecoverySizeStatus;
+import dev.shardwright.cluster.recovery.plan.NewClusterRule;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
@@ -65,7 +66,8 @@ public final class Reconciliation {
         EffectiveSpec.Draft draft = EffectiveSpec.draft(asked, repositories, found);
         state.credentials().follow(found.pods());
         Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
-        Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange());
+        Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange())
+                .withBackups(!NewClusterRule.writable(repositories).isEmpty());
         ElasticCluster cluster = draft.complete(seen).cluster();
 
         // Plan.

@@ -329,6 +329,8 @@ public final class World {
                 change,
                 Map.copyOf(creationFailures),
                 upgrade,
-                Map.copyOf(events));
+                Map.copyOf(events),
+                false,
+                false);
     }
 }

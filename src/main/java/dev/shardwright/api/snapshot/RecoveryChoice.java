@@ -8,7 +8,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
-/** What a repository has for spec.restoreFrom of its cluster. */
+/** What a repository has for a cluster that has formed on empty volumes. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
 public record RecoveryChoice(
@@ -26,6 +26,14 @@ public record RecoveryChoice(
 
         @JsonPropertyDescription("The snapshot to restore. Absent if none fits.")
         String snapshot,
+
+        @JsonPropertyDescription("When it began (RFC 3339).")
+        String startedAt,
+
+        @JsonPropertyDescription(
+                "Only without spec.restoreFrom: the value for spec.succeeds, if the repository has backups of another"
+                        + " cluster.")
+        String writer,
 
         @JsonPropertyDescription("Whether it lacks shards. Such a snapshot is restored only by its name.")
         Boolean partial,

@@ -90,14 +90,15 @@ public record SnapshotRepositorySpec(
         @JsonPropertyDescription(
                 "Deprecated: use succeeds. true: the cluster writes although another cluster writes to the same"
                         + " storage location, or has done so, which can damage all snapshots. It has no effect on a cluster"
-                        + " that has formed with restoreFrom. Default false.")
+                        + " that has formed with restoreFrom, and opens the Services of no new cluster. Default false.")
         Boolean allowSecondWriter,
 
         @Reported
         @Size(min = 1, max = 64)
         @JsonPropertyDescription(
-                "UUID of the cluster that has written here last, and will never run again. This cluster then"
-                        + " writes in its place. The reason SecondWriter has the command. Restore its data first.")
+                "Names the cluster that has written here last, and will never run again. This cluster then writes in"
+                        + " its place. A new cluster without restoreFrom starts empty, so restore the data first. The"
+                        + " reasons SecondWriter and RecoveryBlocked have the command with the value.")
         String succeeds,
 
         @Reported

@@ -69,7 +69,7 @@ public record SnapshotRepositoryStatus(
         @JsonPropertyDescription("The snapshots of other clusters that this one found before it wrote here.")
         EarlierSnapshots earlier,
 
-        @JsonPropertyDescription("What it has for spec.restoreFrom, while its cluster waits for the data.")
+        @JsonPropertyDescription("What it has for a new cluster, while that serves no client yet.")
         RecoveryChoice recovery,
 
         @JsonPropertyDescription("What a recovery of its cluster from this repository would bring back now.")

@@ -63,7 +63,7 @@ final class LinkRule {
         return new LinkState.Unusable(
                 ConnectionReason.ClusterRestoring,
                 "ElasticCluster " + id.getName()
-                        + " waits for the data of spec.restoreFrom. This resource continues when it is back");
+                        + " is new, and serves no client yet: see its status.recovery. This resource continues when it does");
     }
 
     private static LinkState hibernated(String name) {

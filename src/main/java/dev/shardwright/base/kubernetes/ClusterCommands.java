@@ -19,6 +19,17 @@ public record ClusterCommands(String namespace, String cluster) {
         return of(object).kubectl(arguments);
     }
 
+    /** The command that merges these fields, as JSON, into the spec of an object. */
+    public static String patch(HasMetadata object, String kind, String spec) {
+        return "kubectl -n " + object.getMetadata().getNamespace() + " patch " + kind + " "
+                + object.getMetadata().getName() + " --type merge -p " + quoted("{\"spec\":" + spec + "}");
+    }
+
+    /** The command that lets the cluster of a SnapshotRepository write in the place of another one. */
+    public static String succeed(HasMetadata repository, String writer) {
+        return patch(repository, "esrepo", "{\"succeeds\":\"" + writer + "\"}");
+    }
+
     /** A command of kubectl itself. The arguments must need no quotes. */
     public String kubectl(String arguments) {
         return "kubectl " + arguments + " -n " + namespace;
@@ -29,6 +40,11 @@ public record ClusterCommands(String namespace, String cluster) {
         return kubectl(Stream.concat(Stream.of("shardwright", command, cluster), Stream.of(arguments))
                 .map(ClusterCommands::quoted)
                 .collect(Collectors.joining(" ")));
+    }
+
+    /** The commands that delete the cluster with all its data. */
+    public String deleteWithClaims() {
+        return kubectl("delete esc " + cluster) + " && " + kubectl("delete pvc -l " + Labels.CLUSTER + "=" + cluster);
     }
 
     public String es(String method, String path) {

@@ -51,7 +51,7 @@ final class ScaleDown {
         NodePool pool = q.pool();
         if (AwaitedData.isMissing(q.cluster(), q.seen(), q.plan().bootstrap())) {
             return ScalingDecision.stay(
-                    pool, ScaleReason.Suspended, "no node is removed before the data of spec.restoreFrom is back");
+                    pool, ScaleReason.Suspended, "no node is removed before the new cluster serves clients");
         }
         Instant due = q.lowSince().plus(isOwn ? q.scaleUpCooldown() : q.scaleDownCooldown());
         if (q.now().isBefore(due)) {

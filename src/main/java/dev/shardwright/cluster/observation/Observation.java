@@ -44,6 +44,8 @@ import java.util.stream.Stream;
  * @param creationFailures by StatefulSet: why Kubernetes did not create one of its pods
  * @param upgrade what decides about an upgrade; empty if it was not needed or not read yet
  * @param events by UID of a pod or a volume claim: its last event of each reason
+ * @param mayHaveClients whether the Service of the cluster is open, and a pod is ready
+ * @param writesBackups whether the cluster has a SnapshotRepository for its own backups
  */
 public record Observation(
         List<StatefulSet> statefulSets,
@@ -61,7 +63,9 @@ public record Observation(
         Optional<SecureSettingsChange> secureSettingsChange,
         Map<String, CreationFailure> creationFailures,
         Optional<UpgradeReading> upgrade,
-        Map<String, List<ObjectEvent>> events) {
+        Map<String, List<ObjectEvent>> events,
+        boolean mayHaveClients,
+        boolean writesBackups) {
 
     /** An observation without trial pods, without events and without hosts of volumes. */
     public Observation(
@@ -94,7 +98,9 @@ public record Observation(
                 secureSettingsChange,
                 creationFailures,
                 upgrade,
-                Map.of());
+                Map.of(),
+                false,
+                false);
     }
 
     /**
@@ -106,15 +112,20 @@ public record Observation(
     public record CreationFailure(Instant since, String message) {}
 
     public Observation with(OptionalInt generation, Optional<SecureSettingsChange> change) {
-        return with(elasticsearch, generation, change);
+        return with(elasticsearch, generation, change, writesBackups);
     }
 
     /** A copy of this observation with other facts from Elasticsearch. */
     public Observation with(ElasticsearchFacts facts) {
-        return with(facts, secureSettings, secureSettingsChange);
+        return with(facts, secureSettings, secureSettingsChange, writesBackups);
     }
 
-    private Observation with(ElasticsearchFacts facts, OptionalInt generation, Optional<SecureSettingsChange> change) {
+    public Observation withBackups(boolean writes) {
+        return with(elasticsearch, secureSettings, secureSettingsChange, writes);
+    }
+
+    private Observation with(
+            ElasticsearchFacts facts, OptionalInt generation, Optional<SecureSettingsChange> change, boolean writes) {
         return new Observation(
                 statefulSets,
                 pods,
@@ -131,7 +142,9 @@ public record Observation(
                 change,
                 creationFailures,
                 upgrade,
-                events);
+                events,
+                mayHaveClients,
+                writes);
     }
 
     /** The last event of each reason about a pod or a volume claim. */

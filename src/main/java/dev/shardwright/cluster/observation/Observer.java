@@ -6,6 +6,7 @@ import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ordinals;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.cache.Children;
+import dev.shardwright.cluster.resources.Services;
 import dev.shardwright.cluster.trial.resources.TrialPod;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,8 +16,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +77,15 @@ public final class Observer {
                 externalState.upgrade(cluster),
                 externalState.events(Stream.of(pods, trialPods, claims)
                         .<HasMetadata>flatMap(List::stream)
-                        .toList()));
+                        .toList()),
+                pods.stream().anyMatch(Readiness::isPodReady) && isOpen(cluster),
+                false);
+    }
+
+    private boolean isOpen(ElasticCluster cluster) {
+        String name = Names.httpService(cluster.getMetadata().getName());
+        return children.list(Service.class, cluster).stream()
+                .anyMatch(service -> service.getMetadata().getName().equals(name) && !Services.isClosed(service));
     }
 
     /** The bound claims that the spec allows to replace, and whose pods have no host. */

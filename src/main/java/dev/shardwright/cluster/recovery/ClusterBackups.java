@@ -22,6 +22,7 @@ import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -37,11 +38,13 @@ import java.util.function.Function;
 /**
  * Does the steps of the {@link RecoveryRule}, and collects what the status says about backups.
  *
+ * @param releasedVolumes reads those that an earlier cluster of this name has left
  * @param pauses the results of {@code pauseEnd}
  */
 public record ClusterBackups(
         KubernetesApi api,
         Function<ElasticCluster, List<Restore>> recoveries,
+        Function<ElasticCluster, List<PersistentVolume>> releasedVolumes,
         PauseEnd pauseEnd,
         BackgroundReads<Map<Paused, String>> pauses) {
     private static final Duration RETRY = Duration.ofSeconds(10);
@@ -58,8 +61,8 @@ public record ClusterBackups(
             return afterRecovery(result, repositories);
         }
         // The checks of a restore depend on the license. A first attempt to install it is enough, whatever its result.
-        boolean isPrepared =
-                result.hasSettledNodes() && !result.credentials().license().isPending();
+        boolean isPrepared = cluster.getSpec().restoreFrom() == null
+                || (result.hasSettledNodes() && !result.credentials().license().isPending());
         Step step = act(
                 result,
                 new RecoveryRule(
@@ -67,7 +70,9 @@ public record ClusterBackups(
         Optional<Problem> problem = step.isBlocked()
                 ? Optional.of(new Problem(
                         ConditionReason.RecoveryBlocked,
-                        "spec.restoreFrom: " + step.status().message()))
+                        StatusAdditions.NONE
+                                .withRecovery(Optional.of(step.status()))
+                                .progress(cluster)))
                 : Optional.empty();
         return new StatusAdditions(
                 Optional.of(step.status()),
@@ -110,8 +115,7 @@ public record ClusterBackups(
         if (ended.state() != RecoveryStatus.State.StartedEmpty) {
             return ended;
         }
-        return ended.withMessage(
-                "the cluster started without data, because the repository had no snapshot at that time");
+        return ended.withMessage("the cluster started without restoring a snapshot");
     }
 
     private Step act(ReconcileResult result, RecoveryRule rule) {
@@ -123,6 +127,7 @@ public record ClusterBackups(
             step = afterFirstTry(result, rule, step);
         }
         try {
+            step = rule.unlessVolumesAreNewer(step, () -> releasedVolumes.apply(result.cluster()));
             // The annotation for awaited data is removed before the status ends the recovery, so no volume that clients
             // have written to has it.
             mark(result.seen().claims(), step.status().state().isOpen());

@@ -17,6 +17,8 @@ import java.util.Map;
 
 /** The Services of a cluster. */
 public final class Services {
+    private static final String OF_NO_POD = Names.GROUP + "/restored";
+
     private Services() {}
 
     /** The headless Service of all nodes, ready or not: they must find each other before the cluster has formed. */
@@ -71,9 +73,13 @@ public final class Services {
     public static Service closed(Service service) {
         return new ServiceBuilder(service)
                 .editSpec()
-                .addToSelector(Names.GROUP + "/restored", "true")
+                .addToSelector(OF_NO_POD, "true")
                 .endSpec()
                 .build();
+    }
+
+    public static boolean isClosed(Service service) {
+        return service.getSpec() != null && service.getSpec().getSelector().containsKey(OF_NO_POD);
     }
 
     /** What the spec says about each Service for clients, by its name. That of the cluster is the first. */

@@ -207,7 +207,7 @@ public final class ClusterStatusFactory {
                 return reconciling(
                         report,
                         ConditionReason.ChangesPending,
-                        report.additions().progress());
+                        report.additions().progress(report.cluster()));
             }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
@@ -286,7 +286,7 @@ public final class ClusterStatusFactory {
                 .or(() -> report.plan().snapshots().hibernation())
                 .or(() -> changingVolumes(report))
                 .or(() -> report.awaitsData()
-                        ? Optional.of(report.additions().progress())
+                        ? Optional.of(report.additions().progress(report.cluster()))
                         : report.additions().advice().stream().findFirst());
     }
 }

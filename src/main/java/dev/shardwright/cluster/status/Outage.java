@@ -91,7 +91,9 @@ final class Outage {
             return Stream.of(Finding.now(
                     ConditionReason.Recovering,
                     Finding.CLUSTER,
-                    "the Services open when the data of spec.restoreFrom is back"));
+                    report.cluster().getSpec().restoreFrom() == null
+                            ? "the Services open when it is known that this cluster replaces no lost one"
+                            : "the Services open when the data of spec.restoreFrom is back"));
         }
         if (!mustServe(report)) {
             return Stream.empty();

@@ -35,7 +35,7 @@ final class OwnWork {
         }
         restarts.work(report.plan().mayAct() && !isStalled).ifPresent(own.work::add);
         if (report.awaitsData()) {
-            own.add(report.additions().progress());
+            own.add(report.additions().progress(report.cluster()));
         }
         if (own.work.isEmpty()
                 && report.facts()

@@ -54,7 +54,7 @@ final class ReadyCondition {
             return condition(
                     report,
                     ConditionReason.Recovering,
-                    ConditionMessages.withMissing(report, report.additions().progress()));
+                    ConditionMessages.withMissing(report, report.additions().progress(report.cluster())));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());

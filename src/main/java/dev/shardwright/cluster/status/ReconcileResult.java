@@ -129,7 +129,7 @@ public record ReconcileResult(
         return ReconcileResultBuilder.builder(this).referrers(found).build();
     }
 
-    /** Whether the Services have no endpoints, because the data of spec.restoreFrom is not back. */
+    /** Whether the Services have no endpoints, because the cluster is new, and may lack the data of a lost one. */
     public boolean awaitsData() {
         return AwaitedData.isMissing(cluster, seen, plan.bootstrap());
     }

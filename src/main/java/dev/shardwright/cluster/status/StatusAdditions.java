@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -44,7 +45,9 @@ public record StatusAdditions(
                 repositories);
     }
 
-    String progress() {
-        return "spec.restoreFrom: " + recovery.map(RecoveryStatus::message).orElse("the data is not back yet");
+    /** The state of the recovery of this cluster, as a message. */
+    public String progress(ElasticCluster cluster) {
+        return (cluster.getSpec().restoreFrom() == null ? "" : "spec.restoreFrom: ")
+                + recovery.map(RecoveryStatus::message).orElse("the data is not back yet");
     }
 }

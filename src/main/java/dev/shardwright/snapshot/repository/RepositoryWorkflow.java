@@ -27,6 +27,8 @@ import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
 import dev.shardwright.snapshot.recovery.choice.OtherRepositories;
 import dev.shardwright.snapshot.recovery.choice.RecoveryChoiceFactory;
+import dev.shardwright.snapshot.recovery.succession.CopyRule;
+import dev.shardwright.snapshot.recovery.succession.Predecessor;
 import dev.shardwright.snapshot.recovery.succession.Succession;
 import dev.shardwright.snapshot.repository.plan.Diagnosis;
 import dev.shardwright.snapshot.repository.plan.DurabilityRule;
@@ -127,7 +129,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 return;
             }
             if (access == RepositoryAccess.RECOVERY_ONLY) {
-                serveRecovery();
+                if (recovery.declared().isEmpty() && !wanted.isReadOnly()) {
+                    reportPredecessor();
+                } else {
+                    serveRecovery();
+                }
                 return;
             }
             copyDoubt();
@@ -154,6 +160,20 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             run.write(waiting(e));
             run.repeatAfter(RETRY_WITHOUT_ANSWER);
         }
+    }
+
+    /** Tells a new cluster without spec.restoreFrom whether another one has left backups here. */
+    private void reportPredecessor() {
+        // A cluster whose new claims were bound to its old volumes has its registration already.
+        if (registration().filter(wanted::writesThereToo).isEmpty()) {
+            registerReadOnly();
+        }
+        String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
+        run.write(report().restoring(Optional.of(Predecessor.in(catalog(), uuid)
+                .request(RecoveryState.request(uuid))
+                .observedGeneration(run.resource().getMetadata().getGeneration())
+                .build())));
+        run.repeatAfter(RETRY);
     }
 
     private void serveRecovery() {
@@ -299,15 +319,14 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         registerReadOnly();
         SnapshotCatalog catalog = catalog();
-        Optional<EarlierSnapshots> earlier = Optional.empty();
-        if (Succession.ofOtherWriter(catalog, uuid.get()).isPresent()) {
-            Succession succession = new Succession(
-                    run.resource(),
-                    uuid.get(),
-                    recovery.isRestored() ? references.home(run.resource()) : Optional.empty(),
-                    new Marks(cluster).restores());
-            earlier = succession.decide(catalog);
-        }
+        refuseCopy(catalog, Optional.empty());
+        Optional<Succession> succession = Succession.ofOtherWriter(catalog, uuid.get())
+                .map(last -> new Succession(
+                        run.resource(),
+                        uuid.get(),
+                        recovery.isRestored() ? references.home(run.resource()) : Optional.empty(),
+                        new Marks(cluster).restores()));
+        Optional<EarlierSnapshots> earlier = succession.flatMap(rule -> rule.decide(catalog));
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))
                 .build());
@@ -319,7 +338,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                     .unreadableRestore()
                                     .map(why -> why + ". Also, ")
                                     .orElse("")
-                            + Succession.refusal(run.resource(), earlier.get()));
+                            + succession.orElseThrow().refusal(catalog, earlier.get()));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
         if (!unknown.isEmpty() && access == RepositoryAccess.WRITER) {
@@ -327,13 +346,46 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
     }
 
+    /**
+     * Stops a copy of the cluster that has written here. Its volumes have the writable registration of the original,
+     * which is replaced, so that ILM and SLM delete nothing either.
+     *
+     * @param writable the registration, if the cluster has a writable one
+     */
+    private void refuseCopy(SnapshotCatalog catalog, Optional<RepositoryInfo> writable) {
+        Optional<String> refusal = clusterUuid()
+                .filter(uuid -> access == RepositoryAccess.WRITER)
+                .flatMap(uuid -> new CopyRule(
+                                run.resource(),
+                                uuid,
+                                references.home(run.resource()),
+                                references.snapshots(run.resource()))
+                        .refusal(catalog));
+        if (refusal.isEmpty()) {
+            return;
+        }
+        if (writable.filter(found -> wanted.isShownAs(found, false)).isPresent()) {
+            send(
+                    wanted.readOnly(),
+                    report().failed(SnapshotReason.SecondWriter, refusal.get()),
+                    Registration.of(wanted.name(), writable.get()));
+        }
+        retry = RepositoryStatusFactory.VERIFICATION_PERIOD;
+        throw new FailedException(SnapshotReason.SecondWriter, refusal.get());
+    }
+
     private SnapshotCatalog catalog() {
         return memory.catalog.read(cluster, wanted.name(), require(api -> api.listSnapshots(wanted.name())));
     }
 
-    /** Sends a registration. The status contains it before, so that it is known later who has made it. */
-    private void send(Registration registration, SnapshotRepositoryStatus status) {
-        OwnRegistrations own = OwnRegistrations.of(run.resource()).with(registration);
+    /**
+     * Sends a registration. The status contains it before, so that it is known later who has made it.
+     *
+     * @param replaced those that it may replace, although this resource has not made them
+     */
+    private void send(Registration registration, SnapshotRepositoryStatus status, Registration... replaced) {
+        OwnRegistrations own =
+                OwnRegistrations.of(run.resource()).with(replaced).with(registration);
         run.write(status.withOwnRegistrations(own.digests()));
         memory.sent = registration.digest();
         memory.isAccepted = false;
@@ -360,6 +412,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         DoubtCheck doubts =
                 new DoubtCheck(run, cluster, wanted.storage(registered.get().uuid()));
         Optional<String> read = read(found, notDurable, doubts);
+        // A cluster cannot change its place while this process checks it, so the first verification is enough.
+        boolean isFirst = memory.verification.flatMap(Verification::nodes).isEmpty();
+        if (isFirst && read.isPresent() && !found.isReadOnly() && uuid.isPresent()) {
+            refuseCopy(catalog(), registered);
+        }
         Optional<Doubt> doubt = doubts.afterCheck(read);
         // After the last request, because a node can join meanwhile.
         Set<String> missing = new TreeSet<>(members());

@@ -203,11 +203,11 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             if (problems.isEmpty()) {
                 return;
             }
-            at.waitFor(
-                    new Obstacle(
-                            SnapshotReason.MountedSnapshotMissing,
-                            problems.getFirst()
-                                    + ". To do without these indices, remove spec.restoreFrom, and restore the others by hand"));
+            at.waitFor(new Obstacle(
+                    SnapshotReason.MountedSnapshotMissing,
+                    problems.getFirst()
+                            + ". To do without these indices, remove spec.restoreFrom, set readOnly: true in the repository,"
+                            + " and restore the others by hand"));
             requireAwaited();
             RecoveryPause.begin(cluster(), at.isCopy()); // The nodes can be restarted meanwhile.
         }

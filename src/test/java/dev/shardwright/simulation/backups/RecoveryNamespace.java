@@ -1,9 +1,11 @@
 package dev.shardwright.simulation.backups;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.connection.directory.RecoveryState;
@@ -29,6 +31,8 @@ import dev.shardwright.snapshot.recovery.RecoveryPauseEnd;
 import dev.shardwright.snapshot.repository.SimulatedRepository;
 import dev.shardwright.snapshot.restore.RecoveryAttempt;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +42,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +63,7 @@ public final class RecoveryNamespace extends NoKubernetes {
     final FakeElasticsearch data;
     final List<Repository> repositories = new ArrayList<>();
     final List<RecoveryAttempt> attempts = new ArrayList<>();
+    Supplier<List<PersistentVolume>> volumes = List::of;
     LicenseState license = LicenseState.UNKNOWN;
 
     private final SimulatedOperator operator;
@@ -133,13 +140,16 @@ public final class RecoveryNamespace extends NoKubernetes {
         ClusterBackups backups = new ClusterBackups(
                 this,
                 cluster -> attempts.stream().map(attempt -> attempt.resource).toList(),
+                cluster -> volumes.get(),
                 new RecoveryPauseEnd(clusters),
                 new BackgroundReads<>(world.clock(), this::soon, failure -> failure, cluster -> wakeCluster()));
         return ReconciliationFactory.REAL.make(new ReconcileSteps(
                 steps.clock(),
                 steps.observer(),
                 steps.labels(),
-                cluster -> kubernetes.allCached(SnapshotRepository.class, SimResource.NAMESPACE),
+                cluster -> kubernetes.allCached(SnapshotRepository.class, SimResource.NAMESPACE).stream()
+                        .filter(repository -> !repository.isMarkedForDeletion())
+                        .toList(),
                 steps.upgradeSnapshots(),
                 (spec, manager, seen, now) ->
                         steps.credentials().reconcile(spec, manager, seen, now).withLicense(license),
@@ -232,6 +242,16 @@ public final class RecoveryNamespace extends NoKubernetes {
         Repository(SnapshotRepository resource) {
             super(RecoveryNamespace.this.kubernetes, data, resource);
             storesJson = false;
+        }
+
+        /** A user changes the spec. */
+        void edit(Consumer<ObjectNode> change) {
+            ObjectNode spec = Serialization.unmarshal(Serialization.asJson(resource.getSpec()), ObjectNode.class);
+            change.accept(spec);
+            resource.setSpec(Serialization.unmarshal(spec.toString(), SnapshotRepositorySpec.class));
+            resource.getMetadata().setGeneration(resource.getMetadata().getGeneration() + 1);
+            wake();
+            wakeCluster();
         }
 
         @Override

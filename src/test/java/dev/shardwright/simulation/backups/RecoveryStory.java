@@ -210,6 +210,7 @@ final class RecoveryStory {
             case CancelledWithoutRestoreAndRepositories -> {
                 deleteRestores();
                 namespace.repositories.forEach(repository -> repository.stopAfter(0));
+                namespace.repositories.forEach(repository -> namespace.markDeleted(repository.resource));
                 namespace.repositories.clear();
             }
             case BucketIsEmptyAfterAFailure -> {
@@ -221,6 +222,7 @@ final class RecoveryStory {
         }
         if (plot.end == State.Cancelled) {
             world.edit(Fixtures.cluster(NODES).getSpec());
+            namespace.repositories.forEach(repository -> repository.edit(spec -> spec.put("readOnly", true)));
         }
     }
 
@@ -280,9 +282,10 @@ final class RecoveryStory {
                 && status().map(RecoveryStatus::state).equals(Optional.of(plot.end))
                 && world.resource().condition("Ready", "True").isPresent()
                 && world.store().list(PersistentVolumeClaim.class).stream().noneMatch(AwaitedData::isMarked)
-                && namespace.repositories.stream()
-                        .allMatch(repository ->
-                                repository.ready().getReason().equals(mayWrite() ? "Verified" : "SecondWriter"));
+                && namespace.repositories.stream().allMatch(repository -> repository
+                        .ready()
+                        .getReason()
+                        .equals(plot == Plot.RehearsalBesideTheOriginal ? "SecondWriter" : "Verified"));
     }
 
     private Optional<RecoveryStatus> status() {

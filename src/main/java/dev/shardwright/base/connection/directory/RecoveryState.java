@@ -28,7 +28,7 @@ public record RecoveryState(
         this(from, isOpen, isRestored, from, 0, false);
     }
 
-    /** @param status absent if the cluster has formed without spec.restoreFrom */
+    /** @param status absent if the cluster has formed without spec.restoreFrom and without a writable repository */
     public static RecoveryState of(
             Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
         return new RecoveryState(
@@ -43,6 +43,11 @@ public record RecoveryState(
     /** Identifies what a cluster asks of its repository, so that no answer to another question is used. */
     public static String request(String clusterUuid, RestoreFrom from) {
         return Digest.shortOf(List.of(clusterUuid, from));
+    }
+
+    /** The same for the question of a cluster without the field: whether the repository has backups of another one. */
+    public static String request(String clusterUuid) {
+        return Digest.shortOf(List.of(clusterUuid));
     }
 
     /** The field, if the cluster waits for a snapshot of this repository. */

@@ -60,7 +60,7 @@ public enum Checklist {
     NoRestoreFrom(cluster(
             (cluster, all) -> cluster.getSpec().restoreFrom() == null
                     && !schedules(cluster, all).isEmpty(),
-            "spec.restoreFrom: after the loss of its volumes, the cluster would come back empty. Name its repository")),
+            "spec.restoreFrom: after the loss of its volumes, the cluster would stay closed until you add it. Name its repository")),
     SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")

@@ -30,12 +30,19 @@ public final class AwaitedData {
 
     private AwaitedData() {}
 
-    /** Whether the cluster must not serve clients yet. Only a formation on empty volumes begins such a time. */
+    /**
+     * Whether the cluster must not serve clients yet. Only a formation on empty volumes begins such a time: with
+     * spec.restoreFrom, or with a repository that can have the backups of a lost cluster. The operator can have missed
+     * the end of the formation, so a repository closes no Service that has endpoints.
+     */
     public static boolean isMissing(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap) {
         boolean forms = !bootstrap.offer().isEmpty()
                 && seen.claims().stream().noneMatch(VolumeClaims::isLabelled)
                 && (cluster.getStatus() == null || cluster.getStatus().clusterUUID() == null);
-        return (forms && cluster.getSpec().restoreFrom() != null)
+        boolean mayReplaceAnother = seen.writesBackups()
+                && !seen.mayHaveClients()
+                && !cluster.getSpec().takesOver();
+        return (forms && (cluster.getSpec().restoreFrom() != null || mayReplaceAnother))
                 || recorded(cluster).map(recovery -> recovery.state().isOpen()).orElseGet(() -> seen.claims().stream()
                         .anyMatch(AwaitedData::isMarked));
     }

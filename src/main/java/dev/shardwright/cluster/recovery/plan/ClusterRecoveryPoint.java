@@ -47,15 +47,13 @@ public record ClusterRecoveryPoint(Optional<RestoreFrom> from, Optional<String> 
     }
 
     /**
-     * The point as the cluster reports it. Without spec.restoreFrom its outcome is StartsEmpty, because applying the
-     * same manifests again would restore nothing.
+     * The point as the cluster reports it. Without spec.restoreFrom nothing is restored: after the same manifests
+     * are applied again, the cluster stops and asks.
      */
     public RecoveryPoint forStatus(RecoveryPoint point) {
-        return from.isPresent()
+        return from.isPresent() || point.outcome() != Outcome.Restores
                 ? point
-                : RecoveryPointBuilder.builder(point)
-                        .outcome(Outcome.StartsEmpty)
-                        .build();
+                : RecoveryPointBuilder.builder(point).outcome(Outcome.Stops).build();
     }
 
     private RecoveryPoint of(SnapshotRepository repository, RestoreFrom wanted) {
@@ -114,11 +112,11 @@ public record ClusterRecoveryPoint(Optional<RestoreFrom> from, Optional<String> 
     }
 
     /**
-     * Adds the remark that spec.restoreFrom is missing. It asks for no action, because a team can choose to restore by
-     * hand.
+     * Adds the remark that spec.restoreFrom is missing. It asks for no action, because the field can be added after
+     * the loss.
      */
     private static RecoveryPoint withoutRestoreFrom(RecoveryPoint point) {
-        return withRemark(point, "A lost cluster starts empty until you add spec.restoreFrom with this repository")
+        return withRemark(point, "A lost cluster is not recovered until you add spec.restoreFrom with this repository")
                 .action(null)
                 .build();
     }

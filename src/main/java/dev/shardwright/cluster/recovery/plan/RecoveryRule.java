@@ -22,23 +22,27 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The next step of a cluster that waits for the data of spec.restoreFrom. It has no side effects.
+ * The next step of a new cluster that serves no client yet. It has no side effects.
  *
- * @param uuid that of the cluster; empty until all its nodes have joined and none must be restarted
+ * @param uuid that of the cluster; empty until it has formed, and with spec.restoreFrom until all its nodes have joined
+ *     and none must be restarted
  * @param repositories those of the cluster
  * @param restores those that the cluster owns
  */
@@ -51,8 +55,6 @@ public record RecoveryRule(
     private static final int ATTEMPTS = 3;
 
     private static final String SUCCEEDED = "Succeeded";
-    private static final String GIVE_UP =
-            ". To serve clients without the missing data, remove spec.restoreFrom: lifecycle policies then run on the restored indices";
 
     /** No phase is stored: each follows from the resources, so a new process continues in the same one. */
     private enum Phase {
@@ -62,7 +64,7 @@ public record RecoveryRule(
         CHOOSING,
         /** An attempt runs. The state is Restoring. */
         RESTORING,
-        /** No attempt follows. The state becomes Restored or Cancelled. */
+        /** No attempt follows. The state becomes Restored, or else the {@link NewClusterRule} decides. */
         OPENING
     }
 
@@ -105,9 +107,64 @@ public record RecoveryRule(
                 succeeded()
                         .map(this::restored)
                         .or(() -> running().map(this::progress))
-                        .orElseGet(() ->
-                                step(State.Cancelled, null, "the field was removed before the data was back", false));
+                        .orElseGet(this::withoutRecovery);
         };
+    }
+
+    /** The removal of spec.restoreFrom is no decision to do without the data, because a revert in Git removes it too. */
+    private Step withoutRecovery() {
+        NewClusterRule rule = new NewClusterRule(cluster, uuid, repositories);
+        return rule.question()
+                .map(question -> waiting(question, true))
+                .or(() -> rule.unread().map(this::unchecked))
+                .orElseGet(() -> mayBePaused()
+                        ? step(State.Cancelled, null, "spec.restoreFrom was removed before the data was back", false)
+                        : step(State.StartedEmpty, null, "the cluster starts without restoring a snapshot", false));
+    }
+
+    private Step unchecked(SnapshotRepository repository) {
+        String why = "this cluster is new, and serves clients when it is known whether SnapshotRepository "
+                + name(repository) + " has the backups of a lost one";
+        if (uuid.isEmpty()) {
+            return waiting(why, false);
+        }
+        boolean isBlocked = isStalled(Conditions.in(repository));
+        return waiting(
+                why
+                        + whyUnread(repository)
+                        + (isBlocked ? ". Correct the repository. To start empty without it, delete it" : ""),
+                isBlocked);
+    }
+
+    /**
+     * Replaces the start of an attempt by a stop if the {@link ReleasedVolumeRule} has one. A user who names the snapshot
+     * has decided, and a copy has lost nothing.
+     */
+    public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
+        return repository()
+                .filter(repository -> step.create().isPresent()
+                        && from().snapshot() == null
+                        && !repository.getSpec().readOnly())
+                .flatMap(this::currentChoice)
+                .flatMap(choice -> new ReleasedVolumeRule(cluster).stop(choice, volumes.get()))
+                .map(stop -> waiting(stop, true))
+                .orElse(step);
+    }
+
+    /** The edits that end the recovery, and open the Services. */
+    private String cancel() {
+        List<String> writable = NewClusterRule.writable(repositories).stream()
+                .map(RecoveryRule::name)
+                .toList();
+        return "remove spec.restoreFrom"
+                + (writable.isEmpty()
+                        ? ""
+                        : ", and set readOnly: true in SnapshotRepository " + ShortList.of(writable, 3));
+    }
+
+    private String giveUp() {
+        return ". To serve clients without the missing data, " + cancel()
+                + ": lifecycle policies then run on the restored indices";
     }
 
     /** The Restores to delete. A running one must not change a cluster that serves clients, and failed ones would stay Stalled. */
@@ -196,21 +253,25 @@ public record RecoveryRule(
         return waiting(
                 "SnapshotRepository " + name(repository)
                         + (restores.isEmpty() ? " has not been read yet" : " is read again after a failed attempt")
-                        + Conditions.find(repository, "Ready")
-                                .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
-                                .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
-                                .orElse(""),
+                        + whyUnread(repository),
                 isStalled(Conditions.in(repository)));
+    }
+
+    private static String whyUnread(SnapshotRepository repository) {
+        return Conditions.find(repository, "Ready")
+                .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
+                .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
+                .orElse("");
     }
 
     private Step withoutSnapshot(RecoveryChoice choice, SnapshotRepository repository) {
         if (!Integer.valueOf(0).equals(choice.snapshots())) {
-            String wayOut = restores.isEmpty() ? ". To start with no data at all, remove spec.restoreFrom" : GIVE_UP;
+            String wayOut = restores.isEmpty() ? ". To start with no data at all, " + cancel() : giveUp();
             return waiting(choice.message() + wayOut, true);
         }
         String none = "SnapshotRepository " + name(repository) + " has no snapshot";
         if (!restores.isEmpty()) {
-            return waiting(none + ", but an earlier attempt found one. Check its bucket and path" + GIVE_UP, true);
+            return waiting(none + ", but an earlier attempt found one. Check its bucket and path" + giveUp(), true);
         }
         return from().waitsIfNone(repository.getSpec().readOnly())
                 ? waiting(
@@ -266,7 +327,7 @@ public record RecoveryRule(
                 .isPresent();
     }
 
-    private static String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
+    private String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
         return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
                 + " was not restored: " + ShortText.of(result(failed), 650)
                 + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
@@ -276,7 +337,7 @@ public record RecoveryRule(
                         : ". For an earlier one, set spec.restoreFrom."
                                 + (from.snapshot() == null ? "before to its time: " : "snapshot to its name: ")
                                 + String.join(", ", choice.alternatives()))
-                + GIVE_UP;
+                + giveUp();
     }
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
@@ -377,14 +438,16 @@ public record RecoveryRule(
         if (state == State.Restored) {
             return succeeded().orElseThrow().getStatus().paused();
         }
-        boolean wasPaused = Optional.ofNullable(cluster.getStatus())
-                .map(ElasticClusterStatus::recovery)
-                .filter(before -> !before.paused().isEmpty() || before.restore() != null)
-                .isPresent();
-        // A cancelled recovery can have lost both its Restores and its status.
-        return wasPaused || !restores.isEmpty() || state == State.Restoring || state == State.Cancelled
-                ? List.of(Paused.values())
-                : List.of();
+        return mayBePaused() || state == State.Restoring ? List.of(Paused.values()) : List.of();
+    }
+
+    /** Whether an attempt may have begun. A cancelled recovery can have lost both its Restores and its status. */
+    private boolean mayBePaused() {
+        return !restores.isEmpty()
+                || Optional.ofNullable(cluster.getStatus())
+                        .map(ElasticClusterStatus::recovery)
+                        .map(before -> !before.paused().isEmpty() || before.restore() != null)
+                        .orElseGet(() -> from() == null && uuid.isPresent());
     }
 
     public Step waiting(String message, boolean isBlocked) {

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.recovery.choice;
 
 import dev.shardwright.api.snapshot.RecoveryChoiceBuilder;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.snapshot.RecordedSizes;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
@@ -31,6 +32,7 @@ public final class RecoveryChoiceFactory {
         }
         CatalogEntry chosen = decision.snapshot().get();
         return report.snapshot(chosen.name())
+                .startedAt(Timestamps.text(chosen.start()))
                 .partial(!chosen.isComplete())
                 .globalState(chosen.hasGlobalState())
                 .featureStates(chosen.summary().featureStates())

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.recovery.succession;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -22,9 +23,10 @@ import java.util.Optional;
  */
 public record Succession(
         SnapshotRepository repository, String uuid, Optional<String> home, List<Marks.Restored> restores) {
+    static final String NEWER_BACKUP = "docs/disaster-recovery.md#get-a-newer-backup";
 
     /** The newest snapshot that names its cluster. */
-    private static Optional<CatalogEntry> ofLastWriter(SnapshotCatalog catalog) {
+    static Optional<CatalogEntry> ofLastWriter(SnapshotCatalog catalog) {
         return catalog.newestFirst().stream()
                 .filter(snapshot -> snapshot.cluster().isPresent())
                 .findFirst();
@@ -50,9 +52,7 @@ public record Succession(
     public Optional<EarlierSnapshots> decide(SnapshotCatalog catalog) {
         return ofOtherWriter(catalog, uuid).map(last -> {
             String writer = last.cluster().orElseThrow();
-            List<CatalogEntry> others = catalog.newestFirst().stream()
-                    .filter(snapshot -> !snapshot.cluster().equals(Optional.of(uuid)))
-                    .toList();
+            List<CatalogEntry> others = ofOthers(catalog);
             boolean cannotRun = home.isPresent()
                     && home.equals(last.metadata(SnapshotMetadata.HOME))
                     && ofUnknownWriter(catalog).isEmpty();
@@ -78,17 +78,53 @@ public record Succession(
                 + " SnapshotRepository with another path";
     }
 
-    public static String refusal(SnapshotRepository repository, EarlierSnapshots earlier) {
+    /** The message for a cluster that may not write. What it lacks comes first, because its next backup would hide that. */
+    public String refusal(SnapshotCatalog catalog, EarlierSnapshots earlier) {
+        Optional<String> lack = lack(ofOthers(catalog));
         return "this storage location has " + earlier.describe()
                 + ". Two writers damage each other's snapshots, so the repository is registered read-only. "
-                + (earlier.restored()
-                        ? ""
-                        : "If this cluster replaces that one, a restore comes first: docs/disaster-recovery.md. ")
+                + lack.map(text -> text + ". ").orElse("")
                 + "If that cluster still runs, set readOnly: true, or use another path. If it will never run again, "
-                + (earlier.restored() ? "" : "and its data is back, ") + "confirm the succession: kubectl -n "
-                + repository.getMetadata().getNamespace() + " patch esrepo "
-                + repository.getMetadata().getName()
-                + " --type merge -p '{\"spec\":{\"succeeds\":\""
-                + earlier.writer() + "\"}}'";
+                + (lack.isEmpty() ? "" : "and its data is back, ") + "confirm the succession: "
+                + ClusterCommands.succeed(repository, earlier.writer());
+    }
+
+    /** Which backup this cluster lacks, and how to get it; empty if it has the newest. */
+    private Optional<String> lack(List<CatalogEntry> others) {
+        Optional<CatalogEntry> restored = others.stream()
+                .filter(snapshot -> restores.stream()
+                        .anyMatch(restore -> restore.snapshot().equals(snapshot.name())
+                                && (restore.isRecovery() || restore.allIndices())))
+                .findFirst();
+        List<CatalogEntry> newer = others.stream()
+                .filter(snapshot -> snapshot.hasData() && !snapshot.isOfIlm())
+                .filter(snapshot -> restored.map(snapshot::isNewerThan).orElse(true))
+                .toList();
+        Optional<CatalogEntry> whole = newer.stream()
+                .filter(snapshot -> snapshot.isComplete() && snapshot.mayBeOfCluster())
+                .findFirst();
+        return whole.or(() -> newer.stream().findFirst())
+                .map(lacking -> restored.map(has -> "This cluster has the data of snapshot " + has.describe()
+                                + ", and lacks the newer snapshot " + lacking.describe() + ". "
+                                + (whole.isPresent()
+                                        ? recoverAgain(lacking)
+                                        : "It has only a part of the data. To restore that: docs/restores.md"))
+                        .orElseGet(() -> "This cluster lacks snapshot " + lacking.describe()
+                                + ". If it replaces that one, a restore comes first:"
+                                + " docs/disaster-recovery.md#if-an-empty-cluster-has-started"));
+    }
+
+    private String recoverAgain(CatalogEntry backup) {
+        ClusterCommands commands = new ClusterCommands(
+                repository.getMetadata().getNamespace(), repository.getSpec().clusterName());
+        return "To get it, and lose what was written to this cluster: " + commands.deleteWithClaims()
+                + ", then apply the cluster with spec.restoreFrom.snapshot: " + ShortText.of(backup.name(), 255) + " ("
+                + NEWER_BACKUP + ")";
+    }
+
+    private List<CatalogEntry> ofOthers(SnapshotCatalog catalog) {
+        return catalog.newestFirst().stream()
+                .filter(snapshot -> !snapshot.cluster().equals(Optional.of(uuid)))
+                .toList();
     }
 }

@@ -38,8 +38,7 @@ public record RepositoryStatusFactory(
     public static final Duration VERIFICATION_PERIOD = Duration.ofMinutes(10);
 
     public static final String READY = "Ready";
-    private static final String RESTORING =
-            "the repository is only read until spec.restoreFrom has brought the data of its cluster back";
+    private static final String RESTORING = "the repository is only read until its new cluster serves clients";
     private static final String SECOND_WRITER =
             ". Warning: with allowSecondWriter, an empty or a second cluster also writes here. Remove it";
     private static final Set<SnapshotReason> STEPS = Set.of(

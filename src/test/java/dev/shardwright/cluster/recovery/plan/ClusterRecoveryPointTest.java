@@ -95,8 +95,8 @@ class ClusterRecoveryPointTest {
                 repository("monthly", false, OLD),
                 repository("daily", false, NEW));
         assertThat(point.repository()).isEqualTo("daily");
-        assertThat(point.message()).contains("starts empty until you add spec.restoreFrom");
-        assertThat(UNNAMED.forStatus(point).outcome()).isEqualTo(RecoveryPoint.Outcome.StartsEmpty);
+        assertThat(point.message()).contains("is not recovered until you add spec.restoreFrom");
+        assertThat(UNNAMED.forStatus(point).outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
     }
 
     @Test

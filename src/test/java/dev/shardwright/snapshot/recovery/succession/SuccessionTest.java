@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.recovery.succession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
@@ -14,6 +15,7 @@ import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.LostCluster;
 import dev.shardwright.snapshot.repository.RepositoryWorld;
+import dev.shardwright.snapshot.repository.plan.RepositoryStatusFactory;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new cluster finds the snapshots of earlier ones. */
 class SuccessionTest {
@@ -96,6 +99,111 @@ class SuccessionTest {
         assertThat(writes()).isTrue();
         assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
         assertThat(world.resource.getStatus().earlier().succeeded()).isFalse();
+    }
+
+    private void recoveredFrom(FakeSnapshot snapshot, boolean allIndices) {
+        world.cluster.marks.put(
+                "restore-" + snapshot.name,
+                "{\"snapshot\": \"%s\", \"succeeded\": true, \"allIndices\": %s}".formatted(snapshot.name, allIndices));
+        world.kubernetes.recovery = new RecoveryState(Optional.of(LostCluster.from("")), false, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void staleSecondSiteLearnsFirstWhichBackupItLacks(boolean hasRestoredOneIndexOfIt) {
+        recoveredFrom(taken("early", 1, "lost", "there", 2), true);
+        taken("between", 2, "lost", "there", 2);
+        FakeSnapshot last = taken("last", 3, "lost", "there", 2);
+        if (hasRestoredOneIndexOfIt) {
+            recoveredFrom(last, false);
+        }
+        taken("broken", 4, "lost", "there", 2).outcome = SnapshotInfo.State.FAILED;
+        world.reconcile();
+        assertThat(world.ready().getMessage())
+                .containsSubsequence(
+                        "has the data of snapshot early (2026-01-01T01:00:01Z)",
+                        "lacks the newer snapshot last (2026-01-01T03:00:01Z)",
+                        "delete esc es",
+                        "spec.restoreFrom.snapshot: last",
+                        "\"succeeds\":\"lost\"");
+    }
+
+    @Test
+    void newerSnapshotOfSomeIndicesIsNotOfferedForARecovery() {
+        recoveredFrom(taken("early", 1, "lost", "there", 2), true);
+        taken("part", 2, "lost", "there", 1).metadata.put(SnapshotMetadata.SELECTION, "some");
+        world.reconcile();
+        assertThat(world.ready().getMessage())
+                .containsSubsequence("lacks the newer snapshot part", "docs/restores.md", "succeeds")
+                .doesNotContain("delete esc");
+    }
+
+    @Test
+    void currentSecondSiteLacksNothing() {
+        taken("early", 1, "lost", "there", 2);
+        recoveredFrom(taken("last", 2, "lost", "there", 2), true);
+        world.reconcile();
+        assertThat(world.ready().getMessage()).contains("succeeds").doesNotContain("lacks", "restore comes first");
+    }
+
+    private FakeSnapshot takenWithOwnUuid(String name, int hour, String home) {
+        return taken(name, hour, world.kubernetes.clusterUuid.orElseThrow(), home, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "the registration", "the registration and the status"})
+    void copyInAnotherPlaceIsAnotherWriter(String copied) {
+        takenWithOwnUuid("a", 1, "here");
+        if (!copied.equals("nothing")) {
+            world.reconcile();
+            world.resource.getMetadata().setUid("of-the-copy");
+            world.restartOperator();
+        }
+        if (!copied.endsWith("status")) {
+            world.resource.setStatus(null);
+        }
+        world.kubernetes.home = Optional.of("there");
+        for (int check = 0; check < 2; check++) {
+            world.reconcileAfter(RepositoryStatusFactory.VERIFICATION_PERIOD);
+            assertThat(world.ready().getReason()).isEqualTo("SecondWriter");
+            assertThat(world.ready().getMessage())
+                    .containsSubsequence("snapshot a (", "readOnly: true", "\"succeeds\":\"here\"");
+            assertThat(writes()).isFalse();
+        }
+
+        spec("succeeds: here");
+        world.reconcile();
+        assertThat(world.ready().getReason()).isEqualTo("Verified");
+        assertThat(writes()).isTrue();
+    }
+
+    @Test
+    void confirmationOfAMoveDoesNotCountForTheNextCopy() {
+        takenWithOwnUuid("a", 1, "first");
+        takenWithOwnUuid("b", 2, "second");
+        spec("succeeds: first");
+        world.reconcile();
+        assertThat(world.ready().getMessage()).contains("\"succeeds\":\"second\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"moved long ago", "no place in the snapshot", "own place unknown", "taken by a resource"})
+    void clusterInItsOwnPlaceGoesOnWriting(String story) {
+        FakeSnapshot last = takenWithOwnUuid("a", 1, "there");
+        switch (story) {
+            case "moved long ago" -> takenWithOwnUuid("b", 2, "here");
+            case "no place in the snapshot" -> last.metadata.remove(SnapshotMetadata.HOME);
+            case "own place unknown" -> world.kubernetes.home = Optional.empty();
+            default -> {
+                last.metadata.put(SnapshotMetadata.UID, "u");
+                world.kubernetes.add(Serialization.unmarshal(
+                        "metadata: {name: a, namespace: ns, uid: u}\nspec: {repositoryRef: {name: backups}}",
+                        Snapshot.class));
+            }
+        }
+        world.reconcile();
+        assertThat(world.ready().getReason()).isEqualTo("Verified");
+        assertThat(writes()).isTrue();
     }
 
     @Test

@@ -146,6 +146,11 @@ class EveryTypeTest {
         assertThat(after(PERIOD)).isEqualTo("True Verified");
         assertThat(world.requests)
                 .startsWith("repository", "verifyRepository", "repository", "snapshot")
+                .as("for the last writer, and for the recovery point")
+                .filteredOn("listSnapshots"::equals)
+                .hasSize(type == Type.EXISTING ? 0 : 2);
+        assertThat(after(PERIOD)).isEqualTo("True Verified");
+        assertThat(world.requests)
                 .as("for the recovery point")
                 .filteredOn("listSnapshots"::equals)
                 .hasSize(type == Type.EXISTING ? 0 : 1);

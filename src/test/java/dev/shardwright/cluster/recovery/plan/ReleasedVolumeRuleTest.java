@@ -1,0 +1,59 @@
+package dev.shardwright.cluster.recovery.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.cluster.Fixtures;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReleasedVolumeRuleTest {
+    private static final String NEWER = """
+            metadata:
+              name: pvc-1
+              managedFields: [{subresource: status, time: '2026-01-01T01:00:00Z'}, {time: '2026-01-01T09:00:00Z'}]
+            spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data-es-all-0}}
+            status: {phase: Released, lastPhaseTransitionTime: '2026-01-01T03:00:00Z'}
+            """;
+
+    private static boolean stops(String volume) {
+        ElasticCluster cluster = Fixtures.cluster("""
+                version: 8.19.21
+                nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
+                """);
+        cluster.getMetadata().setNamespace("shop");
+        RecoveryChoice backup =
+                Serialization.unmarshal("snapshot: last\nstartedAt: '2026-01-01T02:00:00Z'", RecoveryChoice.class);
+        return new ReleasedVolumeRule(cluster)
+                .stop(backup, List.of(Serialization.unmarshal(volume, PersistentVolume.class)))
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pvc-1, pvc-2, true",
+        "all-0, all-12, true",
+        "T03:00, T02:00, true",
+        "T03:00, T01:59, false",
+        "Retain, Delete, false",
+        "Released, Bound, false",
+        "Released, Available, false",
+        "shop, staging, false",
+        "data-es-all, data-logs-all, false",
+        "data-es-all, data-es-all-two, false"
+    })
+    void stopsOnlyForARetainedVolumeOfThisClusterThatWasUsedSinceTheBackup(String from, String to, boolean stops) {
+        assertThat(stops(NEWER.replace(from, to))).isEqualTo(stops);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"T01:00, T01:30, false", "T01:00, T02:30, true", "'subresource: status', 'manager: other', true"})
+    void withoutATimeOfTheReleaseTheLastWriteOfTheStatusCounts(String from, String to, boolean stops) {
+        assertThat(stops(NEWER.replaceFirst(", lastPhase[^}]+", "").replace(from, to)))
+                .isEqualTo(stops);
+    }
+}
