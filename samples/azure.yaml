@@ -1,7 +1,7 @@
 # Snapshots in Azure Blob Storage, with an access key of the storage account. Elasticsearch 8 and newer contains the plugin.
 # It uses the cluster of quickstart.yaml. Replace the account, key and container before you apply it. In place of the access key,
 # you can use a shared access signature: sas_token.
-# For backups, add a schedule and restoreFrom, as in production.yaml. Without restoreFrom, a lost cluster comes back empty.
+# For backups, add a schedule and restoreFrom, as in production.yaml. A new cluster serves clients once it has read the container.
 apiVersion: v1
 kind: Secret
 metadata:

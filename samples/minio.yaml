@@ -1,7 +1,7 @@
 # Snapshots in a service with an S3 API, such as MinIO or Ceph: its own endpoint, the bucket in the path, static keys.
 # For a private certificate authority, create a Secret with the key ca.crt, and name it in caSecretName.
 # The nodes restart once to load the keys. It uses the cluster of quickstart.yaml. Replace the keys, endpoint and bucket before you apply it.
-# For backups, add a schedule and restoreFrom, as in production.yaml. Without restoreFrom, a lost cluster comes back empty.
+# For backups, add a schedule and restoreFrom, as in production.yaml. A new cluster serves clients once it has read the bucket.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,7 +1,7 @@
 # S3 on AWS without keys: the service account of the pods assumes an IAM role (IRSA). The role must trust the service account
 # irsa-nodes of this namespace, with the audience sts.amazonaws.com, and must have access to the bucket.
 # Such a repository mounts a token into the pods. If the cluster already runs, this causes a rolling restart.
-# For backups, add a schedule and restoreFrom, as in production.yaml. Without restoreFrom, a lost cluster comes back empty.
+# For backups, add a schedule and restoreFrom, as in production.yaml. A new cluster serves clients once it has read the bucket.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata:

@@ -31,6 +31,7 @@ class RepositoryPluginTest {
         namespace.apply(new S3Keys("access", "secret").credentials("keys"));
         Resources resources = new Resources(namespace).apply("SnapshotRepository", "offsite", """
                 clusterRef: {name: single}
+                readOnly: true
                 s3: {bucket: backups, endpoint: "http://127.0.0.1:9", credentials: {type: Static, secretName: keys}}
                 """);
 

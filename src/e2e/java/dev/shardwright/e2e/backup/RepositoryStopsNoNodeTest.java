@@ -44,6 +44,7 @@ class RepositoryStopsNoNodeTest {
         S3Server s3 = S3Server.deploy(namespace);
         new Resources(namespace).apply("SnapshotRepository", "backups", """
                 clusterRef: {name: single}
+                readOnly: true
                 s3:
                   bucket: backups
                   region: eu-central-1

@@ -202,10 +202,9 @@ class WhichSnapshotTest {
         String ofLost = shop.run(nightly);
         String lost = shop.cluster().uuid();
         shop.loseAndApplyAgain();
-        shop.awaitStatus("snapshotrepositories", "inherited", status -> status.findValuesAsText("reason")
-                .contains("SecondWriter"));
-        shop.cluster().await("Ready", "True", Cluster.FORMATION);
+        shop.cluster().awaitStalledMessage("\"succeeds\":\"" + lost, Cluster.FORMATION);
         shop.applyRepository("inherited", "succeeds: \"" + lost + "\"");
+        shop.cluster().await("Ready", "True", Cluster.FORMATION);
         shop.restoreFrom("inherited");
         shop.elastic().index("visits", 600);
         String ofSuccessor = shop.run(nightly);

@@ -128,8 +128,10 @@ class DisasterRecoveryTest {
     @DisplayName("Disaster recovery without volumes: a new cluster forms, and an old Snapshot is restored and verified")
     void withoutVolumes() {
         forNewClaims.putBackWithout(List.of(PersistentVolumeClaim.class, StatefulSet.class, ControllerRevision.class));
+        allowAdoption("\"true\"");
+        startEmpty();
         adoptAndAwaitGreen();
-        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
         assertOldSnapshotIsFound();
         resources.apply("Restore", "recovery", "snapshotRef: {name: old}\n");
 
@@ -144,7 +146,10 @@ class DisasterRecoveryTest {
     void fromGitAndBucket() {
         namespace.recreate();
         applyCluster();
-        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", Cluster.FORMATION);
+        startEmpty();
+        cluster.awaitGreen();
+        patchRepository("{\"readOnly\": false}");
+        resources.await(SnapshotRepository.class, "backups", "Ready", "False", "SecondWriter", SOON);
         cluster.awaitStalledMessage("a restore comes first", SOON);
         assertThat(resources
                         .await(ElasticCluster.class, cluster.name(), "Stalled", "False", "ActionRecommended", SOON)
@@ -190,6 +195,13 @@ class DisasterRecoveryTest {
                   credentials: {type: Static, secretName: %s}
                 """.formatted(s3.endpoint(), KEYS));
         namespace.apply(SINGLE);
+    }
+
+    /** The new cluster has no spec.restoreFrom, and so asks. */
+    private static void startEmpty() {
+        cluster.awaitStalledMessage("the Services stay closed", Cluster.FORMATION);
+        assertThat(cluster.endpoints()).isEmpty();
+        patchRepository("{\"readOnly\": true}");
     }
 
     private static void patchRepository(String spec) {

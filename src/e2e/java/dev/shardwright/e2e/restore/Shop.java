@@ -43,9 +43,13 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
 
     /** All manifests, the cluster first. */
     String git(boolean readOnly) {
+        return git(manifest(""), readOnly);
+    }
+
+    private String git(ClusterManifest cluster, boolean readOnly) {
         return String.join(
                         "\n---\n",
-                        manifest("").yaml(),
+                        cluster.yaml(),
                         Serialization.asYaml(minio.keys().credentials("keys")),
                         Template.fill(
                                 "parts/shop.yaml",
@@ -61,7 +65,11 @@ record Shop(TestNamespace namespace, S3Server minio, int nodes) {
 
     /** As {@link #git}, for a test that takes or requests each snapshot itself. */
     String gitWithRareSchedule() {
-        return git(false).replace("* * * * *", RequestedRuns.LEAP_DAY);
+        return gitWithRareSchedule(manifest(""));
+    }
+
+    String gitWithRareSchedule(ClusterManifest cluster) {
+        return git(cluster, false).replace("* * * * *", RequestedRuns.LEAP_DAY);
     }
 
     /** It writes from the first moment, and would create its index in an empty cluster. */

@@ -73,9 +73,14 @@ class SamplesBecomeReadyTest {
                 .collect(Collectors.joining("---\n"));
     }
 
-    /** The nodes must not ask AWS for the bucket or the role that a sample names. */
+    /**
+     * The nodes must not ask AWS for the bucket or the role that a sample names. A new cluster would wait for a writable
+     * repository that it cannot read.
+     */
     private static String withoutAws(String sample) {
-        String local = withEndpoint(sample, CLOSED_PORT);
+        String local = withEndpoint(
+                sample.contains("readOnly: true") ? sample : sample.replace(STORAGE, "\n  readOnly: true" + STORAGE),
+                CLOSED_PORT);
         if (!sample.contains("type: WebIdentity")) {
             return local;
         }

@@ -57,10 +57,11 @@ public enum Checklist {
     NoDrill(cluster(
             Checklist::lacksDrill,
             "no SnapshotSchedule of this cluster has spec.drill, so nothing shows that a backup can be restored")),
-    NoRestoreFrom(cluster(
-            (cluster, all) -> cluster.getSpec().restoreFrom() == null
-                    && !schedules(cluster, all).isEmpty(),
-            "spec.restoreFrom: after the loss of its volumes, the cluster would stay closed until you add it. Name its repository")),
+    NoRestoreFrom(
+            cluster(
+                    (cluster, all) -> cluster.getSpec().restoreFrom() == null
+                            && !schedules(cluster, all).isEmpty(),
+                    "spec.restoreFrom: after the loss of its volumes, the cluster would stay closed until you add it. Name its repository")),
     SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
                     && repository.getSpec().allowSecondWriter()
             ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
