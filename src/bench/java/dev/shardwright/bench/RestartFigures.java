@@ -40,6 +40,11 @@ public final class RestartFigures {
     public record Run(int restarts, List<Tally> tallies) {}
 
     private record Row(Count count, String what, boolean isFault) {
+        /** No search may be wrong, however the application is written. */
+        boolean mustBeZero(Style style) {
+            return isFault && (style == Style.Advised || count == Count.WrongSearches);
+        }
+
         String id(Style style, String operator) {
             return style + "-" + count + operator;
         }
@@ -55,7 +60,7 @@ public final class RestartFigures {
         return lines(restarts, run, OF_ECK, Optional.empty());
     }
 
-    private static List<Line> lines(Line restarts, Run run, String operator, Optional<Goal> ofAdvisedFaults) {
+    private static List<Line> lines(Line restarts, Run run, String operator, Optional<Goal> ofFaults) {
         List<Line> lines = new ArrayList<>(List.of(restarts));
         for (Tally tally : run.tallies()) {
             for (Row row : ROWS) {
@@ -64,7 +69,7 @@ public final class RestartFigures {
                         column(tally.style(), operator) + ": " + row.what(),
                         tally.of(row.count()),
                         "",
-                        row.isFault() && tally.style() == Style.Advised ? ofAdvisedFaults : Optional.empty()));
+                        row.mustBeZero(tally.style()) ? ofFaults : Optional.empty()));
             }
             lines.add(sum(tally, operator, "all", "searches, exports and bulk requests", WORK));
             lines.add(sum(tally, operator, "faults", "wrong or failed ones among them", FAULTS));

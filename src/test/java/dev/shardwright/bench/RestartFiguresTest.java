@@ -25,11 +25,11 @@ class RestartFiguresTest {
     }
 
     @Test
-    void onlyOurFaultsWithTheAdviceMissAGoal() {
+    void onlyOurWrongSearchesAndOurFaultsWithTheAdviceMissAGoal() {
         assertThat(BOTH)
                 .filteredOn(line -> Boolean.FALSE.equals(line.met()))
                 .extracting(Line::what)
-                .containsExactly("with the advice: wrong results with status 200");
+                .containsExactly("without the advice: wrong results with status 200", "with the advice: wrong results with status 200");
     }
 
     @Test

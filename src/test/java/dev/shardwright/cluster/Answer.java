@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.observation.DiskUse;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -48,6 +49,7 @@ public final class Answer {
     private final Map<String, NodeDisk> disks = new HashMap<>();
     private List<String> temporaryAwareness = List.of();
     private List<String> persistentAwareness = List.of();
+    private PartialResults partialResults = PartialResults.NONE;
     private List<ShardCopy> shards = List.of();
     private Shutdowns shutdowns = new Shutdowns.Unsupported();
     private ClusterHealth.Status health = ClusterHealth.Status.GREEN;
@@ -234,6 +236,11 @@ public final class Answer {
         return this;
     }
 
+    public Answer partialResults(PartialResults state) {
+        partialResults = state;
+        return this;
+    }
+
     public Answer temporaryAwareness(String... attributes) {
         temporaryAwareness = List.of(attributes);
         return setting(Awareness.KEY, String.join(",", attributes));
@@ -367,7 +374,12 @@ public final class Answer {
                         now.minus(old),
                         new ShardTable(shards),
                         indices,
-                        new ClusterSettings(settings, temporaryAwareness, persistentAwareness, RecoveryRate.DEFAULT),
+                        new ClusterSettings(
+                                settings,
+                                temporaryAwareness,
+                                persistentAwareness,
+                                RecoveryRate.DEFAULT,
+                                partialResults),
                         disks,
                         shutdowns,
                         sized,

@@ -163,6 +163,9 @@ public final class Convergence {
         addIf(world.store().list(Pod.class).stream().anyMatch(TrialPod::is), "left over: a trial pod");
         addIf(settings.containsKey(ClusterSettings.DRAIN_KEY), "left over: " + settings);
         addIf(!es.routing().shutdowns().isEmpty(), "left over: " + es.routing().shutdowns());
+        addIf(
+                !es.routing().allocation().search().temporary().isEmpty(),
+                "left over: " + es.routing().allocation().search().temporary());
         List<String> exclusions =
                 es.votes().exclusions().stream().map(VotingExclusion::nodeName).toList();
         addIf(

@@ -3,6 +3,7 @@ package dev.shardwright.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Reconciliation;
@@ -48,6 +49,12 @@ class GuaranteesTest {
         world = settled(SPEC, true, ReconciliationFactory.REAL);
         change("config: {a.b: 1}");
         assertBroken("RestartAnnounced", () -> restart("es-data-0"));
+    }
+
+    @Test
+    void partialResultsAreOffBeforeARestart() {
+        change("config: {a.b: 1}");
+        assertBroken("SearchesComplete", () -> deletePod("es-data-0"));
     }
 
     @Test
@@ -370,6 +377,11 @@ class GuaranteesTest {
     }
 
     private void restart(String node) {
+        world.elasticsearch().routing().allocation().search().temporary().put(PartialResults.SEARCH, "false");
+        deletePod(node);
+    }
+
+    private void deletePod(String node) {
         world.kubernetes().delete(world.store().get(Pod.class, node).orElseThrow());
     }
 

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** What an application sees of rolling restarts, with and without the advice of the manual. It measures no time. */
+/** What an application sees of rolling restarts, with and without the advice of the manual. Neither the cluster nor a request has a setting for partial results. It measures no time. */
 public final class RestartsSection implements Section {
     @Override
     public String name() {

@@ -78,10 +78,8 @@ record Products(Server server, Tally tally) {
                 .formatted(PAGE, hits.get(hits.size() - 1).path("sort")));
     }
 
-    /** The setting of the cluster is only the default of this parameter, so both styles can use one cluster. */
     private JsonNode find(String query) throws IOException, InterruptedException {
-        String parameter = tally.style() == Style.Advised ? "?allow_partial_search_results=false" : "";
-        return Retries.of(tally, () -> server.send("POST", "/" + INDEX + "/_search" + parameter, query));
+        return Retries.of(tally, () -> server.send("POST", "/" + INDEX + "/_search", query));
     }
 
     static List<Integer> numbers(JsonNode answer) {

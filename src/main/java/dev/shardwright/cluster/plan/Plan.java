@@ -20,6 +20,7 @@ import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.steps.MoveRegistration;
+import dev.shardwright.cluster.plan.steps.PartialResultsPlanner;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.cluster.resources.revision.SecureSettingsChange;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
  * @param takesOver whether the spec has a takeover: the operator then only starts and stops the nodes that the spec names
  * @param mayAct whether the spec is applied: there is no problem, no pause, and the bootstrap is not on hold
  * @param mayGrowVolumes whether volumes are enlarged. They are also while an upgrade is held
- * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion or shutdown registration of the
+ * @param nothingLeftBehind whether Elasticsearch has no filter, voting exclusion, search setting or shutdown registration of the
  *     operator
  * @param readsShutdowns whether the next polls must read the shutdown registrations; empty if the facts do not show it
  * @param readOnly whether a setting makes the cluster read-only. Its registrations can then be neither read nor removed
@@ -95,6 +96,7 @@ public record Plan(
     public List<ElasticsearchStep> stepsWithoutSpec() {
         return elasticsearchSteps.stream()
                 .filter(step -> step instanceof ElasticsearchStep.ForgetShutdown
+                        || step instanceof ElasticsearchStep.TurnOffPartialResults
                         || (step instanceof ElasticsearchStep.RegisterRestart restart
                                 && MoveRegistration.parse(restart.reason()).isPresent()))
                 .toList();
@@ -172,7 +174,8 @@ public record Plan(
                         snapshots.again().stream(),
                         upgrade.again().stream(),
                         SecureSettingsReload.deadlines(seen),
-                        MoveRegistration.deadlines(seen))
+                        MoveRegistration.deadlines(seen),
+                        PartialResultsPlanner.deadlines(seen))
                 .flatMap(moments -> moments);
     }
 }

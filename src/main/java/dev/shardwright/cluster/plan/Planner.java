@@ -29,6 +29,7 @@ import dev.shardwright.cluster.plan.spec.ClusterSpecRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
+import dev.shardwright.cluster.plan.steps.PartialResultsPlanner;
 import dev.shardwright.cluster.plan.steps.ShutdownPlanner;
 import dev.shardwright.cluster.plan.volumes.LostVolumeRule;
 import dev.shardwright.cluster.plan.volumes.RequestedVolumeRule;
@@ -185,6 +186,7 @@ public final class Planner {
                 && s.details().sized()
                 && VoteMarks.byNode(s).isEmpty()
                 && s.details().settings().draining().isEmpty()
+                && !PartialResultsPlanner.hasSettings(s.seen())
                 && ShutdownPlanner.ours(s).isEmpty();
     }
 

@@ -13,6 +13,7 @@ import dev.shardwright.cluster.plan.rules.DamageRule;
 import dev.shardwright.cluster.plan.rules.UnassignedReplicaRule;
 import dev.shardwright.cluster.plan.steps.DrainPlanner;
 import dev.shardwright.cluster.plan.steps.MoveRegistration;
+import dev.shardwright.cluster.plan.steps.PartialResultsPlanner;
 import dev.shardwright.cluster.plan.steps.ShutdownPlanner;
 import dev.shardwright.cluster.plan.steps.VotePlanner;
 import dev.shardwright.cluster.plan.volumes.ClaimPlanner;
@@ -62,11 +63,16 @@ final class StepPlanner {
             steps.addAll(ShutdownPlanner.removals(s, nodes));
             steps.addAll(DrainPlanner.steps(s, nodes, replacements));
             steps.addAll(votes.steps());
+        }
+        boolean followsMoves = may.maintain() && !s.takesOver();
+        if (followsMoves) {
+            steps.addAll(MoveRegistration.additions(s, nodes));
+        }
+        // Before a registration is removed: that lets clients reach a node that may not have opened its shards.
+        PartialResultsPlanner.step(s, nodes, followsMoves).ifPresent(steps::add);
+        if (may.changeElasticsearch()) {
             steps.addAll(ShutdownPlanner.restarts(s, nodes));
             steps.addAll(DamageRule.retry(s));
-        }
-        if (may.maintain() && !s.takesOver()) {
-            steps.addAll(MoveRegistration.additions(s, nodes));
         }
         steps.addAll(ShutdownPlanner.ended(s, nodes));
         if (may.changeElasticsearch() && !nodes.stream().allMatch(NodePlan::isDone)) {

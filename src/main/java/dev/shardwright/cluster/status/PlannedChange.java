@@ -50,7 +50,7 @@ public final class PlannedChange {
 
     private static boolean isRegistering(NodePlanStatus entry) {
         return entry.intent() == Intent.Restart
-                && Stream.of(NodeRule.RestartNotRegistered, NodeRule.ShutdownInProgress)
+                && Stream.of(NodeRule.RestartNotRegistered, NodeRule.ShutdownInProgress, NodeRule.PartialResultsAllowed)
                         .anyMatch(rule -> rule.name().equals(entry.blockedBy()));
     }
 

@@ -3,6 +3,7 @@ package dev.shardwright.content.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Decision;
@@ -68,6 +69,12 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
 
     /** Somebody may need the transient setting during an incident, so it is not reset. */
     private Decision unlessShadowed(ObjectId id, JsonNode value, Decision decision) {
+        // The operator removes its setting for a restart as soon as it sees the value of a user.
+        Optional<String> mark = Optional.ofNullable(observed.temporary().get(PartialResults.MARK))
+                .map(JsonNode::asText);
+        if (PartialResults.listedIn(mark).contains(id.name())) {
+            return decision;
+        }
         return observed.temporary().containsKey(id.name()) && !Bodies.hasSetting(observed.temporary(), id.name(), value)
                 ? decision.withProblem(new ObjectFinding(
                         id,

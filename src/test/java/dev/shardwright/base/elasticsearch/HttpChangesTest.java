@@ -70,6 +70,19 @@ class HttpChangesTest extends OneServerTest {
     }
 
     @Test
+    void searchSettingsAndTheirMarkChangeInOneRequest() {
+        server.answers(200, DetailAnswers.ACKNOWLEDGED);
+        assertThat(api.turnOffPartialResults(Set.of("b", "a"), Set.of("c")).asOptional())
+                .isPresent();
+        assertThat(server.sent())
+                .singleElement()
+                .satisfies(
+                        sent -> assertThat(sent)
+                                .endsWith(
+                                        "{\"transient\":{\"a\":\"false\",\"b\":\"false\",\"c\":null,\"cluster.metadata.shardwright_restart\":\"a,b\"}}"));
+    }
+
+    @Test
     void drainingNoNodesRemovesTheSetting() {
         server.answers(200, DetailAnswers.ACKNOWLEDGED);
         assertThat(api.drain(Set.of()).asOptional()).isPresent();

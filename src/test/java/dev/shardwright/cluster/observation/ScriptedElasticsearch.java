@@ -214,6 +214,11 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     }
 
     @Override
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+        return change("turnOffPartialResults", () -> {});
+    }
+
+    @Override
     public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("setAwareness", () -> {});
     }

@@ -22,6 +22,7 @@ public final class Allocation {
 
     private final Map<String, String> administered = new TreeMap<>();
     private final SimElasticsearch cluster;
+    private final SearchSettings search = new SearchSettings();
     private List<String> transientAwareness = List.of();
 
     Allocation(SimElasticsearch cluster) {
@@ -42,6 +43,10 @@ public final class Allocation {
     /** The settings that an administrator has changed. */
     public Map<String, String> administered() {
         return administered;
+    }
+
+    public SearchSettings search() {
+        return search;
     }
 
     /** The awareness attributes in the transient settings. */

@@ -103,7 +103,12 @@ final class Answers {
         Allocation allocation = cluster.routing().allocation();
         Map<String, String> settings = new TreeMap<>(allocation.settings());
         settings.put("awareness.attributes", String.join(",", allocation.awareness()));
-        return new ClusterSettings(settings, allocation.transientAwareness(), List.of(), RecoveryRate.DEFAULT);
+        return new ClusterSettings(
+                settings,
+                allocation.transientAwareness(),
+                List.of(),
+                RecoveryRate.DEFAULT,
+                allocation.search().answer());
     }
 
     List<IndexInfo> indices() {

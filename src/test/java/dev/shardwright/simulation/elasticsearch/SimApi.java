@@ -338,6 +338,14 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+        return change("partial results off " + settings, () -> {
+            cluster.routing().allocation().search().turnOff(settings, released);
+            return true;
+        });
+    }
+
+    @Override
     public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("awareness " + attributes, () -> {
             cluster.routing().allocation().setTransientAwareness(attributes);

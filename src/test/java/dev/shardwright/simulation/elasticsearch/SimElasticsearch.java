@@ -132,6 +132,7 @@ public final class SimElasticsearch {
                 .noneMatch(member -> member.isMasterEligible() && (alive.contains(member) || pauses.has(member)))) {
             // Transient settings are only in the memory of the nodes.
             routing.allocation().setTransientAwareness(List.of());
+            routing.allocation().search().temporary().clear();
         }
         changed();
         clock.after(noticed, () -> miss(node));

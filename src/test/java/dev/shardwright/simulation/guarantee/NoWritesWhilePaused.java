@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 
 /**
- * While the cluster is paused, the operator only removes its own shutdown registrations and trial pods, and keeps current what evictions and new hosts
+ * While the cluster is paused, the operator only removes its own shutdown registrations, search settings and trial pods, and keeps current what evictions and new hosts
  * need: the disruption budgets and the zones of the hosts.
  */
 final class NoWritesWhilePaused implements Guarantee {
@@ -31,7 +31,10 @@ final class NoWritesWhilePaused implements Guarantee {
     @Override
     public void after(World world, ReconcileResult result) {
         for (ElasticsearchStep step : result.plan().elasticsearchSteps()) {
-            if (result.cluster().getSpec().paused() && !(step instanceof ElasticsearchStep.ForgetShutdown)) {
+            boolean removes = step instanceof ElasticsearchStep.ForgetShutdown
+                    || (step instanceof ElasticsearchStep.TurnOffPartialResults off
+                            && off.settings().isEmpty());
+            if (result.cluster().getSpec().paused() && !removes) {
                 throw broken(step, " is requested while the cluster is paused");
             }
         }

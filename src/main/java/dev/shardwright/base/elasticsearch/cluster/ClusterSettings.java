@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.cluster;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,8 @@ public record ClusterSettings(
         Map<String, String> allocation,
         List<String> temporaryAwareness,
         List<String> persistentAwareness,
-        RecoveryRate recoveryRate) {
+        RecoveryRate recoveryRate,
+        PartialResults partialResults) {
     public static final String PREFIX = "cluster.routing.allocation.";
 
     /**
@@ -46,7 +48,7 @@ public record ClusterSettings(
 
     /** Settings whose awareness attributes, if there are any, come from elasticsearch.yml. */
     public ClusterSettings(Map<String, String> allocation) {
-        this(allocation, List.of(), List.of(), RecoveryRate.DEFAULT);
+        this(allocation, List.of(), List.of(), RecoveryRate.DEFAULT, PartialResults.NONE);
     }
 
     /** The awareness attributes that are in force. */

@@ -38,6 +38,14 @@ public sealed interface ElasticsearchStep {
         }
     }
 
+    /** Turns exactly these settings for partial search results off, and removes the operator's value of the released ones. */
+    record TurnOffPartialResults(Set<String> settings, Set<String> released) implements ElasticsearchStep {
+        @Override
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
+            return api.turnOffPartialResults(settings, released);
+        }
+    }
+
     /** Excludes a master-eligible node from voting. */
     record ExcludeFromVoting(String node) implements ElasticsearchStep {
         @Override

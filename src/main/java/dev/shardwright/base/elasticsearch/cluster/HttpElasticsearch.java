@@ -17,6 +17,7 @@ import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.network.Connections;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -231,6 +233,19 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
         JsonData names = JsonData.of(attributes.isEmpty() ? JsonValue.NULL : String.join(",", attributes));
         return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
                 .putSettings(settings -> settings.transient_(ClusterSettings.PREFIX + Awareness.KEY, names))
+                .acknowledged()));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+        Map<String, JsonData> values = new TreeMap<>();
+        released.forEach(key -> values.put(key, JsonData.of(JsonValue.NULL)));
+        settings.forEach(key -> values.put(key, JsonData.of("false")));
+        values.put(
+                PartialResults.MARK,
+                JsonData.of(settings.isEmpty() ? JsonValue.NULL : String.join(",", new TreeSet<>(settings))));
+        return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
+                .putSettings(request -> request.transient_(values))
                 .acknowledged()));
     }
 

@@ -29,7 +29,7 @@ interface HttpState extends StateApi {
      */
     String SETTINGS = "/_cluster/settings?master_timeout=3s&include_defaults=true&flat_settings=true"
             + "&filter_path=persistent,transient,defaults.cluster%5C.routing%5C.allocation%5C.*"
-            + ",defaults.indices%5C.recovery%5C.max_bytes_per_sec";
+            + ",defaults.indices%5C.recovery%5C.max_bytes_per_sec,defaults.*allow_partial_results";
 
     <T> Reply<T> ask(Request<T> request);
 

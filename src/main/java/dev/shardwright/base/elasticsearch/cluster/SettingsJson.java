@@ -5,6 +5,7 @@ import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,12 @@ public record SettingsJson(
                 .findFirst()
                 .map(RecoveryRate::new)
                 .orElse(RecoveryRate.DEFAULT);
-        return new ClusterSettings(allocation, awareness(temporary), awareness(persistent), rate);
+        return new ClusterSettings(
+                allocation,
+                awareness(temporary),
+                awareness(persistent),
+                rate,
+                PartialResults.of(persistent, temporary, defaults));
     }
 
     private static List<String> awareness(FlatSettings section) {

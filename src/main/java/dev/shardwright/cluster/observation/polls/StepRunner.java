@@ -106,6 +106,10 @@ final class StepRunner {
                 awareness.attributes().isEmpty()
                         ? "Allowing copies of a shard on one host"
                         : "Keeping copies of a shard on different hosts";
+            case ElasticsearchStep.TurnOffPartialResults off ->
+                off.settings().isEmpty()
+                        ? "Allowing partial search results again"
+                        : "Turning partial search results off";
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RetryFailedShards retry -> "Retrying failed shards";

@@ -105,7 +105,9 @@ public enum NodeRule {
     RestartNotRegistered(Set.of(Restart), ShutdownRules::restartNotRegistered),
 
     /** Elasticsearch must report the registered shutdown as complete: plugins first move their work to other nodes. */
-    ShutdownInProgress(Set.of(Restart, Remove), ShutdownRules::shutdownInProgress);
+    ShutdownInProgress(Set.of(Restart, Remove), ShutdownRules::shutdownInProgress),
+    /** A search that misses the shards of the node must fail, unless a user has decided otherwise. */
+    PartialResultsAllowed(Set.of(Restart), PartialResultsRule::partialResultsAllowed);
 
     /** Why a node must wait; empty if this rule does not block it. */
     interface Check {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record MoveRegistration(String node, Instant until) {
     /** A move can need a new host, an image and a volume from the old host. */
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    static final Duration LONGEST = Duration.ofMinutes(10);
 
     private static final String PREFIX = ShutdownRegistrations.RESTART + " or move of pod ";
     private static final Pattern REASON = Pattern.compile(Pattern.quote(PREFIX) + "(\\S+) until (\\S+)");

@@ -83,7 +83,7 @@ public final class ShutdownPlanner {
     }
 
     /**
-     * Whether the next polls must read the registrations: the operator has one or adds one, one may be the reason why a
+     * Whether the next polls must read the registrations: the operator has one, or a setting for a restart, or adds one, one may be the reason why a
      * pod is not ready, or a block that hid them has ended. The result is empty if the facts do not show it.
      */
     public static Optional<Boolean> mustBeRead(PlanContext s, List<NodePlan> plans) {
@@ -94,6 +94,7 @@ public final class ShutdownPlanner {
         }
         return s.facts()
                 .map(known -> !ours(s).isEmpty()
+                        || PartialResultsPlanner.hasSettings(s.seen())
                         || s.details().shutdowns() instanceof Shutdowns.Refused
                         || (s.details().shutdowns() instanceof Shutdowns.Blocked
                                 && known.writeBlocks().settings().isEmpty())

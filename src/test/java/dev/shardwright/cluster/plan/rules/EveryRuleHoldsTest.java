@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns.Entry;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
@@ -13,6 +14,7 @@ import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -209,6 +211,10 @@ class EveryRuleHoldsTest {
         cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
         Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownRegistrations.RESTART, Fixtures.NOW, false);
         cases.put(NodeRule.ShutdownInProgress, new Case(restart().answers(a -> a.shutdowns(unfinished)), "es-data-2"));
+        PartialResults allowed = new PartialResults(Set.of(PartialResults.SEARCH), Set.of(), Set.of());
+        cases.put(
+                NodeRule.PartialResultsAllowed,
+                new Case(restart().answers(a -> a.partialResults(allowed)), "es-data-2"));
         return cases;
     }
 

@@ -1,0 +1,64 @@
+package dev.shardwright.cluster.plan.rules;
+
+import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.cluster.plan.context.NodeView;
+import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.context.PlannedChanges;
+import dev.shardwright.cluster.resources.pod.UserSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A node with shards stops only when a search that misses them fails. A value that a user has set wins. */
+public final class PartialResultsRule {
+    private PartialResultsRule() {}
+
+    static Optional<String> partialResultsAllowed(NodeView node, PlanContext s, PlannedChanges chosen) {
+        if (!servesShards(node)
+                || !acceptsSettings(s)
+                || s.details().settings().partialResults().off().containsAll(toTurnOff(s))) {
+            return Optional.empty();
+        }
+        return Optional.of(PendingStep.describe(
+                s, "partial search results are not turned off", "partial search results are being turned off"));
+    }
+
+    public static boolean servesShards(NodeView node) {
+        return node.holdsShards() && node.member().isPresent();
+    }
+
+    /** A read-only cluster and one with a full heap refuse each setting, and a restart can be their only repair. */
+    public static boolean acceptsSettings(PlanContext s) {
+        return s.facts().orElseThrow().writeBlocks().settings().isEmpty()
+                && !(s.details().shutdowns() instanceof Shutdowns.Refused);
+    }
+
+    /** The settings that must be off while a node is away. */
+    public static Set<String> toTurnOff(PlanContext s) {
+        List<ElasticsearchFacts.Node> members = s.facts().orElseThrow().nodes();
+        return s.details().settings().partialResults().free().stream()
+                .filter(key -> members.stream()
+                        .flatMap(member -> member.version().stream())
+                        .allMatch(version -> PartialResults.isKnownTo(key, version)))
+                .filter(key -> !isLeftToUser(key, s))
+                .collect(Collectors.toSet());
+    }
+
+    /** A transient setting would override that of a node. If only some nodes have false, the others still need it. */
+    private static boolean isLeftToUser(String key, PlanContext s) {
+        List<Optional<String>> running = s.facts().orElseThrow().nodes().stream()
+                .map(member -> member.setup().map(setup -> setup.settings().get(key)))
+                .toList();
+        Stream<String> inSpec = s.cluster().getSpec().nodePools().stream()
+                .flatMap(pool -> UserSettings.of(s.cluster(), pool).entries().stream())
+                .filter(entry -> entry.name().equals(key))
+                .map(UserSettings.Entry::text);
+        return running.stream().allMatch(Optional::isPresent)
+                || Stream.concat(inSpec, running.stream().flatMap(Optional::stream))
+                        .anyMatch(value -> !value.equals("false"));
+    }
+}

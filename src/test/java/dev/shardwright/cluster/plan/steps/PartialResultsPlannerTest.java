@@ -1,0 +1,234 @@
+package dev.shardwright.cluster.plan.steps;
+
+import static dev.shardwright.base.elasticsearch.search.PartialResults.EQL;
+import static dev.shardwright.base.elasticsearch.search.PartialResults.ESQL;
+import static dev.shardwright.base.elasticsearch.search.PartialResults.MARK;
+import static dev.shardwright.base.elasticsearch.search.PartialResults.SEARCH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatusBuilder;
+import dev.shardwright.base.elasticsearch.answer.FlatSettings;
+import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep;
+import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep.RegisterRestart;
+import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep.TurnOffPartialResults;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.cluster.Answer;
+import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.cluster.Pods;
+import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.rules.NodeRule;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class PartialResultsPlannerTest {
+    private static final String NODE = "es-data-2";
+    private static final ElasticsearchStep OFF = new TurnOffPartialResults(Set.of(SEARCH), Set.of());
+    private static final ElasticsearchStep ON = new TurnOffPartialResults(Set.of(), Set.of(SEARCH));
+    private static final Map<String, String> OURS = Map.of(SEARCH, "false", MARK, SEARCH);
+    private static final Map<String, String> ALL = Map.of(SEARCH, "true", ESQL, "true", EQL, "true");
+
+    private static Scene cluster(
+            Map<String, String> persistent, Map<String, String> temporary, Map<String, String> defaults) {
+        return Scene.running("master 3 master", "data 3 data")
+                .answers(a -> a.partialResults(PartialResults.of(
+                        new FlatSettings(persistent), new FlatSettings(temporary), new FlatSettings(defaults))));
+    }
+
+    private static Scene usual() {
+        return cluster(Map.of(), Map.of(), Map.of(SEARCH, "true"));
+    }
+
+    private static Scene turnedOff() {
+        return cluster(Map.of(), OURS, Map.of());
+    }
+
+    private static String ago(int seconds) {
+        return Fixtures.NOW.minusSeconds(seconds).toString();
+    }
+
+    private static List<ElasticsearchStep> steps(Scene scene, UnaryOperator<ElasticClusterStatusBuilder> status) {
+        ElasticCluster cluster = scene.wanted();
+        cluster.setStatus(status.apply(ElasticClusterStatusBuilder.builder(cluster.getStatus()))
+                .build());
+        return Planner.plan(cluster, scene.observe(), Fixtures.NOW).elasticsearchSteps();
+    }
+
+    private static List<ElasticsearchStep> stalledFor(int seconds, Scene scene) {
+        return steps(
+                scene,
+                status -> status.conditions(List.of(new ConditionBuilder()
+                        .withType("Stalled")
+                        .withStatus("True")
+                        .withReason("NoProgress")
+                        .withLastTransitionTime(ago(seconds))
+                        .build())));
+    }
+
+    private static Scene startingFor(int seconds) {
+        return turnedOff()
+                .pod(NODE, pod -> pod.createdAt(ago(seconds)).running())
+                .answers(a -> a.without(NODE));
+    }
+
+    @Test
+    void aNodeWithShardsStopsOnlyWhenPartialResultsAreOff() {
+        Scene before = usual().changed();
+        assertThat(before.blockedBy(NODE)).contains(NodeRule.PartialResultsAllowed);
+        assertThat(before.replaced()).isEmpty();
+        assertThat(before.steps()).containsExactly(OFF);
+
+        Scene after = turnedOff().changed();
+        assertThat(after.replaced()).containsExactly(NODE);
+        assertThat(after.steps()).isEmpty();
+    }
+
+    @Test
+    void theSettingIsSentBeforeTheRegistration() {
+        assertThat(usual().changed().answers(Answer::shutdowns).steps())
+                .hasExactlyElementsOfTypes(TurnOffPartialResults.class, RegisterRestart.class);
+    }
+
+    @Test
+    void anEvictionTurnsThemOffAlsoWhileTheSpecIsNotApplied() {
+        Scene evicted = usual().pod(NODE, pod -> pod.ready().leaving());
+        assertThat(evicted.planWithProblem("a Secret is missing").stepsWithoutSpec())
+                .containsExactly(OFF);
+    }
+
+    @Test
+    void nothingChangesBetweenRestarts() {
+        assertThat(usual().steps()).isEmpty();
+        assertThat(usual().answers(a -> a.health(ClusterHealth.Status.RED)).steps())
+                .as("a red index")
+                .isEmpty();
+        assertThat(usual().away(NODE).steps()).as("a crash").isEmpty();
+        assertThat(usual().wants("master 3 master", "data 4 data").steps())
+                .as("a new node")
+                .isEmpty();
+        assertThat(usual().changed()
+                        .answers(a -> a.health(ClusterHealth.Status.RED))
+                        .steps())
+                .as("a restart that waits")
+                .isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutShardsNeedsNothing() {
+        Scene scene = usual().changed().current("es-data-0", "es-data-1", NODE);
+        assertThat(scene.replaced()).hasSize(1);
+        assertThat(scene.steps()).isEmpty();
+    }
+
+    @Test
+    void theyStayOffUntilTheNodeIsBack() {
+        assertThat(turnedOff().away(NODE).steps()).isEmpty();
+        assertThat(startingFor(3600).steps()).as("a slow start").isEmpty();
+        assertThat(turnedOff().pod(NODE, Pods::running).steps()).isEmpty();
+        assertThat(turnedOff().steps()).containsExactly(ON);
+    }
+
+    @Test
+    void theyStayOffWhileItOpensItsShardsButNotForAnIndexThatStaysRed() {
+        UnaryOperator<Scene> red = scene -> scene.answers(a -> a.health(ClusterHealth.Status.RED));
+        assertThat(red.apply(turnedOff())
+                        .pod(NODE, pod -> pod.readySince(ago(30)))
+                        .steps())
+                .isEmpty();
+        assertThat(red.apply(turnedOff())
+                        .pod(NODE, pod -> pod.readySince(ago(90)))
+                        .steps())
+                .containsExactly(ON);
+    }
+
+    @Test
+    void theyAreTurnedOffAgainAfterTheOnlyMasterHasLostThem() {
+        Scene scene = usual().pod(NODE, Pods::running).answers(a -> a.health(ClusterHealth.Status.RED));
+        assertThat(steps(scene, status -> status.plannedChange(true))).containsExactly(OFF);
+        assertThat(scene.steps()).isEmpty();
+    }
+
+    @Test
+    void aChangeThatIsStalledEndsIt() {
+        assertThat(stalledFor(10, startingFor(300))).containsExactly(ON);
+    }
+
+    @Test
+    void anEarlierCauseOfStalledEndsItOnlyAfterTenMinutes() {
+        assertThat(stalledFor(7200, usual().changed())).containsExactly(OFF);
+        assertThat(stalledFor(7200, turnedOff().away(NODE))).isEmpty();
+        assertThat(stalledFor(7200, startingFor(300))).isEmpty();
+        assertThat(stalledFor(7200, startingFor(700))).containsExactly(ON);
+    }
+
+    @Test
+    void aPausedClusterOnlyLosesTheSetting() {
+        assertThat(turnedOff().with("paused: true").plan().stepsWithoutSpec()).containsExactly(ON);
+        assertThat(usual().with("paused: true")
+                        .pod(NODE, pod -> pod.ready().leaving())
+                        .steps())
+                .isEmpty();
+    }
+
+    @Test
+    void theSettingsAreReadUntilTheyAreRemoved() {
+        assertThat(turnedOff().away(NODE).plan().readsShutdowns()).contains(true);
+        assertThat(turnedOff().plan().nothingLeftBehind()).isFalse();
+        assertThat(usual().plan().nothingLeftBehind()).isTrue();
+    }
+
+    @Test
+    void aValueOfTheUserWins() {
+        assertThat(List.of(
+                        cluster(Map.of(SEARCH, "true"), Map.of(), Map.of()),
+                        cluster(Map.of(SEARCH, "false"), Map.of(), Map.of()),
+                        cluster(Map.of(), Map.of(SEARCH, "true"), Map.of()),
+                        cluster(Map.of(), Map.of(SEARCH, "false"), Map.of())))
+                .allSatisfy(scene -> {
+                    assertThat(scene.steps()).isEmpty();
+                    assertThat(scene.changed().steps()).isEmpty();
+                    assertThat(scene.replaced()).containsExactly(NODE);
+                });
+        Scene configured = usual().wantsWith("config: {search: {default_allow_partial_results: true}}");
+        assertThat(configured.steps()).isEmpty();
+        assertThat(configured.replaced()).containsExactly(NODE);
+    }
+
+    @Test
+    void aValueThatTheUserSetsDuringARestartWinsToo() {
+        assertThat(cluster(Map.of(SEARCH, "true"), OURS, Map.of()).away(NODE).steps())
+                .containsExactly(ON);
+        assertThat(cluster(Map.of(), Map.of(SEARCH, "true", MARK, SEARCH), Map.of())
+                        .away(NODE)
+                        .steps())
+                .as("only the mark is removed")
+                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of()));
+    }
+
+    @Test
+    void theQueryLanguagesFollowIfEachNodeKnowsTheirSettings() {
+        assertThat(cluster(Map.of(), Map.of(), ALL).version("8.19.4", "8.19.21").steps())
+                .containsExactly(new TurnOffPartialResults(ALL.keySet(), Set.of()));
+        assertThat(cluster(Map.of(), Map.of(), ALL).version("8.15.1", "8.19.21").steps())
+                .containsExactly(OFF);
+        assertThat(cluster(Map.of(ESQL, "true"), Map.of(), ALL)
+                        .version("8.19.4", "8.19.21")
+                        .steps())
+                .containsExactly(new TurnOffPartialResults(Set.of(SEARCH, EQL), Set.of()));
+    }
+
+    @Test
+    void aReadOnlyClusterCanStillBeRepaired() {
+        Scene scene = usual().changed()
+                .answers(a -> a.blocks(new WriteBlocks(List.of(), List.of("cluster.blocks.read_only"))));
+        assertThat(scene.steps()).isEmpty();
+        assertThat(scene.replaced()).containsExactly(NODE);
+    }
+}
