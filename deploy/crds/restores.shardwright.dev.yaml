@@ -196,11 +196,13 @@ spec:
                   maxItems: 50
                   type: array
                 includeAliases:
-                  description: "true: the aliases of the indices are restored, and\
-                    \ also point to the restored indices. false: new indices have\
-                    \ no aliases, and overwritten ones keep theirs. Default: true\
-                    \ without rename, false with rename, so that applications do not\
-                    \ find documents twice."
+                  description: "true: all aliases of the indices are restored, also\
+                    \ those that other indices have now. false: new indices have no\
+                    \ aliases, and overwritten ones keep theirs. Default: false with\
+                    \ rename. Otherwise overwritten indices keep their aliases, and\
+                    \ an alias that is in use is left out, unless a Snapshot resource\
+                    \ shows that it gets no documents twice and keeps its write index.\
+                    \ The result has the command that adds it."
                   type: boolean
                 includeGlobalState:
                   description: "true: cluster settings, templates, pipelines and policies\

@@ -20,7 +20,7 @@ Options:
   --to NEW                  restore under this name. A * in it stands for the old name
   --replace                 replace an existing index, and keep its documents in a copy. It refuses writes until that copy
                             and its replica exist
-  --no-aliases              do not restore the aliases that the index had in the snapshot
+  --no-aliases              restore no aliases. By default, only those that other indices use now are left out
   --repository REPOSITORY   the SnapshotRepository, if the cluster has several
   --unverified              do not count the documents: for a snapshot of another tool, which has no counts
   -y, --yes                 do not ask: restore the newest snapshot, even if an earlier one has much more data
@@ -170,10 +170,6 @@ refuse_restore() {
     local reason cause fuller chosen ways='' not_replaced=''
     reason=$(condition Succeeded) cause=$(refusal_of_restore) fuller=$(restore_fact fuller) chosen=$(restore_fact snapshot)
     withdraw_restore
-    if [ "$reason" = 'True|DryRun' ]; then
-        reason='False|AliasConflict'
-        cause="applications could no longer write to this alias, because it would have two indices: $(restore_fact unwritable)"
-    fi
     case ${reason#*|}:$replace:$chosen in
     NothingToCompareWith:*)
         snapshot=$chosen

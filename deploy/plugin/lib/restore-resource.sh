@@ -9,8 +9,7 @@ RESTORE_STATE='resource|{{.metadata.generation}}|{{with .status}}{{or .observedG
 {{with .problem}}problem|||||{{printf "%q" .}}
 {{end}}{{end}}{{with .fuller}}fuller|||||{{printf "%q" .snapshot}}
 shrunken|||||{{printf "%q" .message}}
-{{end}}{{with .preflight}}{{with .unwritableAliases}}unwritable|||||{{printf "%q" (index . 0)}}
-{{end}}{{end}}{{with .choice}}choice|||||{{printf "%q" .}}
+{{end}}{{with .choice}}choice|||||{{printf "%q" .}}
 {{end}}{{with .snapshot}}snapshot|||||{{printf "%q" .}}
 {{end}}{{with .startedAt}}started|||||{{printf "%q" .}}
 {{end}}{{with .finishedAt}}finished|||||{{printf "%q" .}}
@@ -82,9 +81,8 @@ try_restore() {
     is_possible
 }
 
-# A Restore may leave an alias without a write index, and only notes that. This command never does it.
 is_possible() {
-    [ "$(condition Succeeded)" = 'True|DryRun' ] && [ -z "$(restore_fact unwritable)" ]
+    [ "$(condition Succeeded)" = 'True|DryRun' ]
 }
 
 # run_restore WORD [FIELD]: creates a Restore, and prints its progress until it has ended. Sets state to its result.

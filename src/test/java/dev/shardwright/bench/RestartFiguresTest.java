@@ -29,7 +29,9 @@ class RestartFiguresTest {
         assertThat(BOTH)
                 .filteredOn(line -> Boolean.FALSE.equals(line.met()))
                 .extracting(Line::what)
-                .containsExactly("without the advice: wrong results with status 200", "with the advice: wrong results with status 200");
+                .containsExactly(
+                        "without the advice: wrong results with status 200",
+                        "with the advice: wrong results with status 200");
     }
 
     @Test

@@ -482,8 +482,14 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         }
         Optional<String> alias = withTwoWriteIndices(restored);
         if (alias.isPresent()) {
+            List<String> writers = Stream.concat(indices.values().stream(), restored.values().stream())
+                    .filter(index -> index.aliases.getOrDefault(alias.get(), false))
+                    .map(index -> index.name)
+                    .toList();
             return refused(
-                    500, "illegal_state_exception", "alias [" + alias.get() + "] has more than one write index [x,y]");
+                    500,
+                    "illegal_state_exception",
+                    "alias [" + alias.get() + "] has more than one write index [" + String.join(",", writers) + "]");
         }
         change("restores " + name);
         if (restore.globalState()) {
@@ -711,6 +717,10 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         for (AliasAction action : actions) {
             if (!indices.containsKey(action.index())) {
                 return noIndex(action.index());
+            }
+            Reply<Outcome<Done>> allowed = hasWritableMetadata(action.index());
+            if (!(allowed instanceof Reply.Answer<Outcome<Done>>(Outcome.Accepted<Done> accepted))) {
+                return allowed;
             }
         }
         for (AliasAction action : actions) {

@@ -3,8 +3,8 @@ package dev.shardwright.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.plan.rules.NodeRule;

@@ -8,10 +8,10 @@ import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.PodHttp;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.e2e.harness.clients.PodHttp;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
@@ -48,7 +48,9 @@ class CompleteSearchesTest {
             String answer = search(elastic);
             answers.add(answer);
             return answer.equals("5 hits")
-                    && cluster.pod(WARM).filter(pod -> !Pods.uid(pod).equals(old)).isPresent()
+                    && cluster.pod(WARM)
+                            .filter(pod -> !Pods.uid(pod).equals(old))
+                            .isPresent()
                     && cluster.isSettled();
         });
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.ScheduledRun;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
@@ -18,6 +21,9 @@ import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
 import dev.shardwright.e2e.harness.run.ClusterInUse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -53,8 +59,8 @@ class RealIndicesTest {
     }
 
     @Test
-    @DisplayName("the former write index of a rollover alias can be restored without the alias,"
-            + " and the message explains how")
+    @DisplayName(
+            "the former write index of a rollover alias is restored without the alias, unless the spec asks for it")
     void rolloverAlias() {
         api.send("PUT", "/app-000001", """
                 {"settings": {"number_of_replicas": 0}, "aliases": {"app": {"is_write_index": true}}}""");
@@ -64,7 +70,7 @@ class RealIndicesTest {
         api.send("POST", "/app/_rollover", null);
         api.send("DELETE", "/app-000001", null);
 
-        resources.apply("Restore", "app", "snapshotRef: {name: app}\n");
+        resources.apply("Restore", "app", "snapshotRef: {name: app}\nincludeAliases: true\n");
         assertThat(awaitResult("app", "False", "AliasConflict"))
                 .startsWith("these aliases would have two write indices: app (app-000001 and app-000002).")
                 .contains("Set spec.includeAliases to false");
@@ -74,6 +80,7 @@ class RealIndicesTest {
                 repositoryRef: {name: backups}
                 snapshot: %s
                 verification: None
+                includeAliases: true
                 """.formatted(name));
         assertThat(awaitResult("app-foreign", "False", "Refused"))
                 .contains("alias [app] has more than one write index")
@@ -84,9 +91,74 @@ class RealIndicesTest {
                 rename: {pattern: (.+), replacement: copy-$1}
                 """);
         awaitResult("app-copy", "True", "Verified");
-        resources.apply("Restore", "app-alone", "snapshotRef: {name: app}\nincludeAliases: false\n");
-        awaitResult("app-alone", "True", "Verified");
+        resources.apply("Restore", "app-alone", "snapshotRef: {name: app}\n");
+        assertThat(awaitResult("app-alone", "True", "Verified")).contains("app of app-000001");
+        api.send("DELETE", "/app-000001", null);
+        resources.apply(
+                "Restore", "app-unknown", "repositoryRef: {name: backups}\nverification: None\nsnapshot: " + name);
+        assertThat(awaitResult("app-unknown", "True", "NotVerified")).contains("app of app-000001");
         assertThat(api.get("/app-*/_alias/app").fieldNames()).toIterable().containsExactly("app-000002");
+    }
+
+    @Test
+    @DisplayName("an index stays out of an alias that has moved on, also without a Snapshot resource")
+    void aliasHasMoved() {
+        api.send("PUT", "/items-1", """
+                {"settings": {"number_of_replicas": 0}, "aliases": {"items": {}, "first-items": {"filter": {"term": {"n": 1}}}}}""");
+        api.index("items-1", 5);
+        api.send("PUT", "/items-1/_block/read_only", null);
+        api.send("PUT", "/_snapshot/%s/by-hand?wait_for_completion=true".formatted(repository()), """
+                {"indices": "items-1", "include_global_state": false}""");
+        api.send("PUT", "/items-1/_settings", "{\"index.blocks.read_only\": null}");
+        api.send("DELETE", "/items-1", null);
+        api.send("PUT", "/items-2", "{\"settings\": {\"number_of_replicas\": 0}, \"aliases\": {\"items\": {}}}");
+        api.index("items-2", 5);
+
+        resources.apply("Restore", "items", "repositoryRef: {name: backups}\nsnapshot: by-hand\nverification: None\n");
+        String result = awaitResult("items", "True", "NotVerified");
+
+        api.send("POST", "/items/_doc?refresh=true", "{}");
+        assertThat(api.count("items")).isEqualTo(6);
+        assertThat(api.count("first-items")).isEqualTo(1);
+        assertThat(api.get("/items-1/_settings").findValuesAsText("read_only")).containsExactly("true");
+        api.send("PUT", "/items-1/_settings", "{\"index.blocks.read_only\": null}");
+        api.send("POST", "/_aliases", result.replaceAll("(?s).* /_aliases '(.*?)' -n .*", "$1"));
+        api.send("POST", "/items/_doc?refresh=true", "{}");
+        assertThat(api.count("items")).isEqualTo(12);
+    }
+
+    @Test
+    @DisplayName("indices with blocks are overwritten, and keep them")
+    void blockedIndicesAreOverwritten() {
+        List<String> blocks = List.of("read_only", "metadata", "read", "write", "read_only_allow_delete");
+        for (String block : blocks) {
+            api.send("PUT", "/held-" + block, "{\"settings\": {\"number_of_replicas\": 0}}");
+            api.index("held-" + block, 3);
+        }
+        api.send("PUT", "/held-read_only/_block/read_only", null);
+        resources.apply("Snapshot", "held", "repositoryRef: {name: backups}\nindices: [held-*]\n");
+        resources.await(Snapshot.class, "held", "Succeeded", "True", "Completed", SOON);
+        blocks.forEach(
+                block -> api.send("PUT", "/held-" + block + "/_settings", "{\"index.blocks." + block + "\": true}"));
+
+        resources.apply("Restore", "held", """
+                snapshotRef: {name: held}
+                conflict: Overwrite
+                includeAliases: false
+                lifecyclePolicies: Keep
+                """);
+
+        assertThat(awaitResult("held", "True", "Verified")).startsWith("15 documents in 5 indices");
+        for (String block : blocks.subList(0, 3)) {
+            String index = "held-" + block;
+            assertThat(api.get("/_cluster/state/metadata/" + index)
+                            .findValue("blocks")
+                            .path(block)
+                            .asText())
+                    .as(index)
+                    .isEqualTo("true");
+            api.send("PUT", "/" + index + "/_settings", "{\"index.blocks." + block + "\": null}");
+        }
     }
 
     @Test
@@ -147,6 +219,40 @@ class RealIndicesTest {
                 "Restore", "geo-anywhere", restore + "ignoreIndexSettings: [index.routing.allocation.require.temp]\n");
         awaitResult("geo-anywhere", "True", "Verified");
         assertThat(api.count("geo")).isEqualTo(10);
+    }
+
+    @Test
+    @DisplayName("no search finds the copies of a drill, also not those of a data stream")
+    void drillIsHidden() {
+        api.send("PUT", "/_index_template/drilled", """
+                {"index_patterns": ["drilled-events"], "data_stream": {}, "template": {"settings": {"number_of_replicas": 0}}}""");
+        api.send("POST", "/drilled-events/_doc?refresh=true", "{\"@timestamp\": \"2026-01-01\"}");
+        api.send("PUT", "/drilled-orders", "{\"settings\": {\"number_of_replicas\": 0}}");
+        api.index("drilled-orders", 20);
+        resources.apply("SnapshotSchedule", "drilled", """
+                schedule: "* * * * *"
+                template: {spec: {repositoryRef: {name: backups}, indices: [drilled-*]}}
+                drill: {schedule: "* * * * *", scratchIndices: {}}
+                """);
+        Supplier<Optional<ScheduledRun>> proof = () -> Optional.ofNullable(
+                        resources.get(SnapshotSchedule.class, "drilled").getStatus())
+                .map(SnapshotScheduleStatus::lastProof);
+
+        Waiting.until("a drill", SOON, () -> "", () -> {
+            JsonNode found = api.get("/*drilled*/_count");
+            assertThat(found.path("count").asInt()).isEqualTo(21);
+            assertThat(found.at("/_shards/total").asInt()).isEqualTo(2);
+            return proof.get().isPresent();
+        });
+
+        assertThat(proof.get().orElseThrow().message()).contains("21 documents in 2 indices");
+        assertThat(api.get("/_cat/indices/.shardwright.*?expand_wildcards=all&format=json"))
+                .isEmpty();
+        resources.delete(SnapshotSchedule.class, "drilled", SOON);
+    }
+
+    private static String repository() {
+        return api.get("/_snapshot").fieldNames().next();
     }
 
     private static String awaitResult(String restore, String status, String reason) {

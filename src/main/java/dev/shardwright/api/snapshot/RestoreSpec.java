@@ -84,9 +84,11 @@ public record RestoreSpec(
 
         @Reported
         @JsonPropertyDescription(
-                "true: the aliases of the indices are restored, and also point to the restored indices."
-                        + " false: new indices have no aliases, and overwritten ones keep theirs. Default: true without rename, false with rename, so that"
-                        + " applications do not find documents twice.")
+                "true: all aliases of the indices are restored, also those that other indices have now."
+                        + " false: new indices have no aliases, and overwritten ones keep theirs. Default: false with"
+                        + " rename. Otherwise overwritten indices keep their aliases, and an alias that is in use is left"
+                        + " out, unless a Snapshot resource shows that it gets no documents twice and keeps its write"
+                        + " index. The result has the command that adds it.")
         Boolean includeAliases,
 
         @Reported
@@ -187,7 +189,9 @@ public record RestoreSpec(
     public RestoreSpec {
         indices = Copies.of(indices);
         partial = Boolean.TRUE.equals(partial);
-        includeAliases = includeAliases == null ? rename == null : includeAliases;
+        if (includeAliases == null && rename != null) {
+            includeAliases = false;
+        }
         includeGlobalState = Boolean.TRUE.equals(includeGlobalState);
         featureStates = Copies.of(featureStates);
         indexSettings =
@@ -198,6 +202,11 @@ public record RestoreSpec(
         conflict = conflict == null ? Conflict.Fail : conflict;
         verification = verification == null ? Verification.Counts : verification;
         dryRun = Boolean.TRUE.equals(dryRun);
+    }
+
+    /** Whether the user wants aliases, or leaves that to the operator. */
+    public boolean wantsAliases() {
+        return includeAliases == null || includeAliases;
     }
 
     public boolean keepsPolicies() {

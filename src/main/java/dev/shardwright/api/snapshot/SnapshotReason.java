@@ -685,8 +685,8 @@ public enum SnapshotReason implements Reason {
             row(
                     Restore,
                     "False",
-                    "an alias of the indices has another write index in the cluster, for example after a rollover, or the name"
-                            + " of an index",
+                    "an alias of the indices has the name of an index. Or `includeAliases` is true, and it has another write"
+                            + " index in the cluster",
                     "set `includeAliases: false`"),
             row(
                     Migration,

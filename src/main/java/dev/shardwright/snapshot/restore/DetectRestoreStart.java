@@ -34,7 +34,7 @@ record DetectRestoreStart(
         keys = Set.copyOf(keys);
     }
 
-    /** @param isRecovery a recovery lifts a metadata block later. Other Restores wait until a user does */
+    /** @param isRecovery a recovery lifts a metadata block later. Other Restores do only for an index that they overwrite, and otherwise wait for a user */
     RestoreStart detect(TargetCluster cluster, boolean isRecovery) {
         List<IndexDetails> there = new RestoredIndices(cluster).read(targets);
         List<String> open = there.stream()
@@ -45,7 +45,7 @@ record DetectRestoreStart(
             return evaluate(there, Set.of());
         }
         List<String> reporting = there.stream()
-                .filter(i -> i.open() && !(isRecovery && hidesRecoveries(i)))
+                .filter(i -> i.open() && !(hidesRecoveries(i) && (isRecovery || !isNew(i))))
                 .map(IndexDetails::name)
                 .toList();
         Set<String> restored = restored(

@@ -35,8 +35,11 @@ record ExistingIndices(RestoreRun at) {
         RestoreFacts facts = first.facts();
         Map<String, IndexDetails> existing =
                 ReplaceCheck.existing(first.result().record(), facts);
-        if (existing.isEmpty() || (first.hasPassed() && spec.conflict() == Conflict.Overwrite)) {
+        if (existing.isEmpty()) {
             return first;
+        }
+        if (first.hasPassed() && spec.conflict() == Conflict.Overwrite) {
+            return first.with(RestoredIndices.keepingBlocks(first.result().record(), existing.values()));
         }
         Set<String> names = existing.values().stream().map(IndexDetails::name).collect(Collectors.toSet());
         // A replaced index keeps its aliases, so those of the snapshot cannot be in the way.

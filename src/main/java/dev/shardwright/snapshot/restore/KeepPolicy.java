@@ -1,14 +1,17 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.RestoreUse;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.time.Duration;
@@ -45,6 +48,12 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
                         at, stored, isOwn && checked.facts().hasNoUserData()))
                 .map(tuning -> checked.with(coverage -> coverage.tuning(tuning)))
                 .orElse(checked);
+    }
+
+    @Override
+    public NewRestore request(Restore restore, RestoreRecord record) {
+        NewRestore request = RestorePolicy.super.request(restore, record).without(RestoredIndices.blocksToOmit(record));
+        return record.aliases().map(AliasPlan::requested).orElse(true) ? request : request.withoutAliases();
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -128,13 +129,16 @@ final class RestoreHistory {
 
     /**
      * An index to overwrite whose shards already come from this snapshot. Elasticsearch reports that only until a shard
-     * moves or its node restarts.
+     * moves or its node restarts, and not for an index with a metadata block.
      */
     private static Optional<String> restoredBefore(TargetCluster cluster, RestoreRecord record) {
-        if (record.closing().isEmpty()) {
+        List<String> reporting = record.closing().stream()
+                .filter(index -> !record.keptBlocks(index).contains(RestoredIndices.METADATA))
+                .toList();
+        if (reporting.isEmpty()) {
             return Optional.empty();
         }
-        return TargetCluster.accepted(RestoreProgressReader.recoveries(cluster, record.closing())).stream()
+        return TargetCluster.accepted(RestoreProgressReader.recoveries(cluster, reporting)).stream()
                 .filter(shard -> shard.source()
                         .filter(source ->
                                 source.snapshot().equals(record.place().snapshot()))

@@ -9,15 +9,18 @@ import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.snapshot.restore.aliases.LeftOutAliases;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.preflight.NameConflicts;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.plan.record.RestoreStart;
@@ -103,7 +106,17 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             if (system.isPresent()) {
                 return continueWith(without(system.get()));
             }
+            if (outcome instanceof Outcome.Accepted<Done>) {
+                // Before any other request, because clients of an alias notice each moment.
+                RestoreRecord next = leaveOutAliases(record);
+                if (!next.equals(record)) {
+                    return continueWith(next);
+                }
+            }
             if (outcome instanceof Outcome.Refused<Done>(var why) && !hasEarlierRequestStarted()) {
+                if (wanted().aliases() && record.aliases().isPresent() && isAboutWriteIndex(why)) {
+                    return continueWith(withoutAliases(why));
+                }
                 Optional<RestoreRecord> less = new LeftOutData(at).afterRefusal(record, why);
                 if (less.isPresent()) {
                     return continueWith(less.get());
@@ -113,6 +126,45 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             seen = detect();
         }
         return result(seen);
+    }
+
+    /** Takes the new indices out of the aliases that they may not join. It can be repeated. */
+    RestoreRecord leaveOutAliases(RestoreRecord started) {
+        if (started.aliases().isEmpty()) {
+            return started;
+        }
+        LeftOutAliases aliases =
+                new LeftOutAliases(at.cluster(), started, started.aliases().orElseThrow());
+        RestoreRecord next =
+                aliases.warning(at.commands()).map(started::withWarning).orElse(started);
+        if (aliases.removals().isEmpty()) {
+            return next;
+        }
+        at.save(next);
+        if (at.cluster().ask(api -> api.changeAliases(aliases.removals())) instanceof Outcome.Refused<Done>) {
+            // A block from the snapshot also protects the aliases.
+            RestoredIndices indices = new RestoredIndices(at.cluster());
+            List<IndexDetails> joined = indices.read(
+                    aliases.removals().stream().map(AliasAction::index).toList());
+            next = at.save(RestoredIndices.keepingBlocks(next, joined));
+            joined.forEach(indices::unblock);
+            at.cluster().require(api -> api.changeAliases(aliases.removals()));
+        }
+        return next;
+    }
+
+    private static boolean isAboutWriteIndex(ErrorResponse why) {
+        return why.reason().contains("more than one write index")
+                || why.reason().contains("write data stream");
+    }
+
+    /** Only this refusal shows an alias that a snapshot without counts has. */
+    private RestoreRecord withoutAliases(ErrorResponse why) {
+        Map<String, List<String>> leftOut = LeftOutAliases.namedIn(why, record);
+        return record.with(record.coverage().toBuilder()
+                        .aliases(new AliasPlan(false, Map.of(), leftOut))
+                        .build())
+                .withWarning("No alias of the snapshot is restored, because one has another write index now");
     }
 
     /**
@@ -227,6 +279,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         for (IndexDetails index : at.cluster().require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
+                if (!record.keptBlocks(index.name()).isEmpty()) {
+                    new RestoredIndices(at.cluster()).unblock(index);
+                }
                 Outcome<Done> outcome = at.cluster().ask(api -> api.close(index.name()));
                 if (outcome instanceof Outcome.Refused<Done>(var why)
                         && !TemporaryRefusalRule.isTemporary(why)

@@ -103,8 +103,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
      * they are changed.
      */
     private RestoreRecord start(RestoreRecord record) {
-        RestoreRecord found = new RestoreStarter(at(record), record).start();
-        RestoreRecord started = record.made() == null ? withExcuses(found, record) : record;
+        RestoreStarter starter = new RestoreStarter(at(record), record);
+        RestoreRecord found = starter.start();
+        RestoreRecord started = starter.leaveOutAliases(record.made() == null ? withExcuses(found, record) : record);
         run.write(report(record).restoring(started));
         if (record.made() == null) {
             RestoreLog.overwritten(started);

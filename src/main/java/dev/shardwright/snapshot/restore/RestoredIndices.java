@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +28,44 @@ record RestoredIndices(TargetCluster cluster) {
         return Stream.of(METADATA, READ_ONLY, "index.blocks.read")
                 .filter(block -> "true".equals(index.settings().get(block)))
                 .toList();
+    }
+
+    /** The record that sets the blocks of these indices again at its end, so that they can be lifted. */
+    static RestoreRecord keepingBlocks(RestoreRecord record, Collection<IndexDetails> indices) {
+        RestoreRecord next = record;
+        for (IndexDetails index : indices) {
+            next = blocks(index).isEmpty() ? next : next.keepingBlocks(index.name(), blocks(index));
+        }
+        return next;
+    }
+
+    /**
+     * The blocks in the snapshot that would keep overwritten indices from being counted. One request has the same
+     * settings for all indices, and a new index must not lose a block.
+     */
+    static Set<String> blocksToOmit(RestoreRecord record) {
+        if (!record.inTheWay().keySet().containsAll(record.targetNames())) {
+            return Set.of();
+        }
+        return record.inTheWay().keySet().stream()
+                .flatMap(index -> record.keptBlocks(index).stream())
+                .filter(block -> !block.equals(READ_ONLY))
+                .collect(Collectors.toSet());
+    }
+
+    /** Gives the indices that were not overwritten after all their blocks back. */
+    void blockAgain(RestoreRecord record) {
+        List<String> names = record.closing().stream()
+                .filter(name -> !record.keptBlocks(name).isEmpty())
+                .toList();
+        for (IndexDetails index : names.isEmpty() ? List.<IndexDetails>of() : read(names)) {
+            Map<String, Optional<String>> missing = record.keptBlocks(index.name()).stream()
+                    .filter(block -> !blocks(index).contains(block))
+                    .collect(Collectors.toMap(block -> block, block -> Optional.of("true")));
+            if (!missing.isEmpty() && record.inTheWay().get(index.name()).isOf(index)) {
+                cluster.require(api -> api.putSettings(index.name(), missing));
+            }
+        }
     }
 
     /** Those of these indices that exist. */

@@ -71,6 +71,7 @@ public record TemporaryChanges(TargetCluster cluster) {
     void setBack(RestoreRecord record, Runnable then) {
         Optional<ErrorResponse> refusal = apply(record.undo());
         if (refusal.isEmpty()) {
+            new RestoredIndices(cluster).blockAgain(record);
             then.run();
         }
         record.tuning().ifPresent(this::endTuning);

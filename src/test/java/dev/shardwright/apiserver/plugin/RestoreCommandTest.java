@@ -232,16 +232,11 @@ class RestoreCommandTest {
         assertThat(commands(result)).singleElement().asString().contains("--to copy-orders");
     }
 
-    /** The alias has moved to another index since the snapshot. */
-    @ParameterizedTest
-    @CsvSource({"true", "false"})
-    void restoreThatWouldBreakAnAliasIsOfferedWithoutAliases(boolean isRefusedByOperator) {
-        otherAnswer = spec -> !spec.includeAliases()
-                ? Optional.empty()
-                : Optional.of(
-                        isRefusedByOperator
-                                ? ended(false, "AliasConflict", "shop would have two write indices")
-                                : "preflight: {unwritableAliases: [shop]}\n" + ended(true, "DryRun", "possible"));
+    @Test
+    void restoreThatAnAliasPreventsIsOfferedWithoutAliases() {
+        otherAnswer = spec -> spec.wantsAliases()
+                ? Optional.of(ended(false, "AliasConflict", "shop is the name of an index"))
+                : Optional.empty();
 
         Kubectl result = refused("restore", "search", "orders");
 

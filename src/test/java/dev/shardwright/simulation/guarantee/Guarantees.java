@@ -68,7 +68,7 @@ public final class Guarantees implements OperatorWrites {
                 new VerdictIsTrue(),
                 new SilentNodesKept(downtime),
                 new SilenceIsNamed(),
- new SearchesComplete(),
+                new SearchesComplete(),
                 new HealthyMeansQuiet(),
                 new DoneMeansGrown());
     }

@@ -433,7 +433,7 @@ class RestoreWorkflowTest {
     /** The operator did not take this snapshot, so it does not know the aliases in advance. */
     @Test
     void twoWriteIndicesFailTheRestoreWithTheAliasAndTheFix() {
-        RestoreWorld world = world();
+        RestoreWorld world = world("includeAliases: true");
         world.cluster.stored.get("a").aliases.put("u1", true);
         FakeIndex writer = new FakeIndex("u1-000002", "w", 1, Map.of());
         writer.aliases.put("u1", true);

@@ -93,6 +93,10 @@ public record NewRestore(
         return new NewRestore(indices, partial, renaming, aliases, global, features, leftOut, settings);
     }
 
+    public NewRestore withoutAliases() {
+        return new NewRestore(indices, partial, renaming, false, globalState, featureStates, leftOut, settings);
+    }
+
     /** The same restore without these index settings. */
     public NewRestore without(Set<String> keys) {
         List<String> all = Stream.concat(leftOut.stream(), keys.stream()).toList();
@@ -116,7 +120,7 @@ public record NewRestore(
                 indices,
                 spec.partial(),
                 Optional.ofNullable(spec.rename()).map(r -> new Renaming(r.pattern(), r.replacement())),
-                spec.includeAliases(),
+                spec.wantsAliases(),
                 spec.includeGlobalState(),
                 spec.featureStates(),
                 List.copyOf(leftOut));

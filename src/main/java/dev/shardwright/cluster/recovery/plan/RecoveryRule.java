@@ -355,6 +355,7 @@ public record RecoveryRule(
                 .repositoryRef(from.repositoryRef())
                 .snapshot(choice.snapshot())
                 .indices(RestoreSpec.EVERYTHING)
+                .includeAliases(true)
                 .includeGlobalState(choice.globalState())
                 .featureStates(choice.featureStates().stream()
                         .filter(feature -> from.restoresFeature(feature, isCopy))

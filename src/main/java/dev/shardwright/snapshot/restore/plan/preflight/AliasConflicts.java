@@ -6,10 +6,12 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,15 +28,12 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
             + " of the snapshot. An overwritten index then keeps its present ones";
 
     /** Returns the aliases that the restore would leave without a write index. */
-    Set<String> check(List<Obstacle> obstacles, List<String> notes) {
+    Set<String> checkWriters(List<Obstacle> obstacles, List<String> notes) {
         Set<String> writers = new TreeSet<>();
         Set<String> unmarked = new TreeSet<>();
-        Set<String> names = new TreeSet<>();
         Set<String> taken = names();
         origins.forEach((source, origin) -> origin.aliases().forEach((alias, isWriteIndex) -> {
-            if (taken.contains(alias)) {
-                names.add(alias);
-            } else {
+            if (!taken.contains(alias)) {
                 writeIndices(alias).forEach(other -> {
                     String both = alias + " (" + targets.get(source) + " and " + other.index() + ")";
                     if (isWriteIndex) {
@@ -55,6 +54,13 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
                             "these aliases would have two write indices: " + ShortList.of(writers))
                     .specAdvice(ADVICE));
         }
+        return unmarked;
+    }
+
+    void checkNames(List<Obstacle> obstacles) {
+        Set<String> names = new TreeSet<>();
+        origins.values().forEach(origin -> names.addAll(origin.aliases().keySet()));
+        names.retainAll(names());
         if (!names.isEmpty()) {
             obstacles.add(new Obstacle(
                             SnapshotReason.AliasConflict,
@@ -62,7 +68,29 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
                                     + ShortList.of(names))
                     .specAdvice(ADVICE));
         }
-        return unmarked;
+    }
+
+    /** A warning if new indices get no aliases, and it is not known which ones they had. */
+    Optional<String> unknownLoss(AliasPlan plan) {
+        Set<String> unknown = new TreeSet<>(targets.keySet());
+        unknown.removeAll(origins.keySet());
+        facts.indexNames().forEach(unknown::remove);
+        return plan.requested() || unknown.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No alias of the snapshot is restored, so that the present ones stay. Add those of "
+                        + ShortList.of(unknown, 5) + " yourself");
+    }
+
+    /** What a dry run says about a plan. */
+    Optional<String> note(AliasPlan plan) {
+        if (!plan.leftOut().isEmpty()) {
+            return Optional.of("these aliases are left out, and the result has the command that adds them: "
+                    + ShortList.of(plan.leftOut().keySet()));
+        }
+        return plan.requested() && origins.size() < targets.size()
+                ? Optional.of(
+                        "the aliases in the snapshot are not known: the restored indices are taken out of those that are in use")
+                : Optional.empty();
     }
 
     /**

@@ -3,12 +3,14 @@ package dev.shardwright.snapshot.restore.plan.preflight;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.PreflightBuilder;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.catalog.SnapshotVersionRule;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -129,9 +131,19 @@ public final class PreflightCheck {
                             + RestoreSpec.MOST_INDICES,
                     ": create several Restores with fewer indices each (spec.indices)");
         }
-        if (spec.includeAliases()) {
-            unwritableAliases.addAll(new AliasConflicts(facts, chosen.targets(), origins).check(obstacles, notes));
+        Optional<AliasPlan> aliases =
+                spec.includeAliases() == null ? AliasInUseRule.of(chosen, facts.aliases(), counts) : Optional.empty();
+        RestoreSpec sent = aliases.map(AliasPlan::requested).orElse(true)
+                ? spec
+                : RestoreSpecBuilder.builder(spec).includeAliases(false).build();
+        AliasConflicts aliasConflicts = new AliasConflicts(facts, chosen.targets(), origins);
+        if (Boolean.TRUE.equals(spec.includeAliases())) {
+            unwritableAliases.addAll(aliasConflicts.checkWriters(obstacles, notes));
         }
+        if (sent.wantsAliases()) {
+            aliasConflicts.checkNames(obstacles);
+        }
+        aliases.flatMap(aliasConflicts::note).ifPresent(notes::add);
         facts.features().ifPresent(features -> new AllocationCheck(features, spec.ignoreIndexSettings())
                 .check(origins, obstacles));
         CapacityCheck weight = CapacityCheck.of(chosen, snapshot, facts, counts);
@@ -145,9 +157,13 @@ public final class PreflightCheck {
                     + " cluster does not report them");
         }
         notes.addAll(new PreflightNotes(spec, snapshot, chosen, missing, facts, counts).all());
-        SideEffects effects = new SideEffects(spec, facts, chosen, inTheWay);
+        SideEffects effects = new SideEffects(sent, facts, chosen, inTheWay);
         Coverage coverage = chosen.coverage().toBuilder()
-                .warnings(effects.warnings(new StreamMembers(snapshot, counts), origins))
+                .warnings(Stream.concat(
+                                effects.warnings(new StreamMembers(snapshot, counts), origins).stream(),
+                                aliases.flatMap(aliasConflicts::unknownLoss).stream())
+                        .toList())
+                .aliases(aliases.orElse(null))
                 .keptSettings(effects.keptSettings())
                 .policies(spec.keepsPolicies() ? Map.of() : ManagedBy.of(inTheWay))
                 .build();

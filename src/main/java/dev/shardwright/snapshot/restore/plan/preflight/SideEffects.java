@@ -36,7 +36,7 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
         Map<String, Map<String, String>> kept = new TreeMap<>();
         for (IndexDetails index : overwritten) {
             boolean isMember = facts.streamOf(index.name()).isPresent();
-            boolean staysRolledOver = spec.keepsPolicies() && (isMember || !spec.includeAliases());
+            boolean staysRolledOver = spec.keepsPolicies() && (isMember || !spec.wantsAliases());
             index.settings().forEach((key, value) -> {
                 if ((key.equals(PolicyState.ROLLED_OVER) && staysRolledOver)
                         || (key.equals(SettingsChange.END_TIME) && isMember)) {

@@ -31,6 +31,7 @@ import java.util.TreeMap;
  * @param keptSettings the settings that overwritten indices get back, by index
  * @param policies the ILM policies that the indices no longer show, by their names after the restore
  * @param replacement null unless existing indices are replaced. The targets of the record are then temporary names
+ * @param aliases null if spec.includeAliases decides, or the cluster has no aliases
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -50,7 +51,8 @@ public record Coverage(
         List<String> warnings,
         Map<String, Map<String, String>> keptSettings,
         Map<String, ManagedBy> policies,
-        Replacement replacement) {
+        Replacement replacement,
+        AliasPlan aliases) {
     /** The coverage of a restore that has only indices, all of which are compared. */
     public static final Coverage PLAIN = CoverageBuilder.builder().build();
 

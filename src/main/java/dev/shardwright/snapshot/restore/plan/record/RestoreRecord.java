@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a restore does, and which changes must be set back. It is written to the status before anything is changed. In
@@ -84,6 +85,7 @@ public record RestoreRecord(
                 && (made == null || made.values().stream().allMatch(index -> index != null && index.is() != null))
                 && coverage().keptSettings().values().stream().allMatch(Objects::nonNull)
                 && coverage().policies().values().stream().allMatch(by -> by != null && by.policy() != null)
+                && aliases().stream().allMatch(AliasPlan::isWhole)
                 && replacement().stream().allMatch(Replacement::isWhole)
                 && tuning().stream().allMatch(tuning -> tuning.settings() != null);
     }
@@ -98,6 +100,36 @@ public record RestoreRecord(
 
     public Optional<Replacement> replacement() {
         return Optional.ofNullable(coverage().replacement());
+    }
+
+    public Optional<AliasPlan> aliases() {
+        return Optional.ofNullable(coverage().aliases());
+    }
+
+    public RestoreRecord withWarning(String warning) {
+        return with(coverage().toBuilder()
+                .warnings(Stream.concat(coverage().warnings().stream(), Stream.of(warning))
+                        .distinct()
+                        .toList())
+                .build());
+    }
+
+    /** The record that sets these blocks on an index at its end. */
+    public RestoreRecord keepingBlocks(String index, List<String> blocks) {
+        Map<String, Map<String, String>> kept = new TreeMap<>(coverage().keptSettings());
+        for (String block : blocks) {
+            Map<String, String> settings = new TreeMap<>(kept.getOrDefault(index, Map.of()));
+            settings.put(block, "true");
+            kept.put(index, settings);
+        }
+        return with(coverage().toBuilder().keptSettings(kept).build());
+    }
+
+    /** The blocks that an index gets at the end. */
+    public List<String> keptBlocks(String index) {
+        return coverage().keptSettings().getOrDefault(index, Map.of()).keySet().stream()
+                .filter(key -> key.startsWith("index.blocks."))
+                .toList();
     }
 
     public Optional<RecoveryChanges> recovery() {
@@ -201,7 +233,8 @@ public record RestoreRecord(
             made.forEach(
                     (name, index) -> changes.add("index " + name + " should have the settings " + index.originals()));
         }
-        closing.forEach(name -> changes.add("index " + name + " may be closed"));
+        closing.forEach(name -> changes.add("index " + name + " may be closed"
+                + (keptBlocks(name).isEmpty() ? "" : ", and lack " + String.join(" and ", keptBlocks(name)))));
         tuning().ifPresent(tuning -> tuning.settings()
                 .keySet()
                 .forEach(key -> changes.addFirst("the transient setting " + key + " should be null")));

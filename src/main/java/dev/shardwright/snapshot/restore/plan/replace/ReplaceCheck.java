@@ -223,7 +223,7 @@ public record ReplaceCheck(
         List<String> warnings = new ArrayList<>();
         existing.forEach((source, index) -> stored(source).map(IndexCount::origin).stream()
                 .flatMap(origin -> origin.aliases().keySet().stream())
-                .filter(alias -> spec.includeAliases() && !index.aliases().contains(alias))
+                .filter(alias -> spec.wantsAliases() && !index.aliases().contains(alias))
                 .forEach(lost::add));
         if (!lost.isEmpty()) {
             warnings.add("These aliases are only in the snapshot, and are not restored: " + ShortList.of(lost, 5));

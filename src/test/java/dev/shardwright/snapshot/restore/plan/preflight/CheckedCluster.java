@@ -139,7 +139,11 @@ public class CheckedCluster extends FakeElasticsearch {
 
     @Override
     public Reply<Outcome<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
-        require(name, CheckedCluster::isMade, "changed");
+        boolean onlyBlocks = settings.keySet().stream().allMatch(key -> key.startsWith("index.blocks."));
+        require(
+                name,
+                (cluster, index) -> cluster.isMade(index) || (onlyBlocks && cluster.isReplaceable(index)),
+                "changed");
         return super.putSettings(name, settings);
     }
 

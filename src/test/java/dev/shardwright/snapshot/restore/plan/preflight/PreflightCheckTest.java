@@ -462,7 +462,7 @@ class PreflightCheckTest {
                         new AliasInfo("u1", "a", Optional.of(true)),
                         new AliasInfo("all", "u1-000002", Optional.of(true))));
         assertObstacle(
-                check(RestoreResources.restore(), facts, counts),
+                check(RestoreResources.restore("includeAliases: true"), facts, counts),
                 SnapshotReason.AliasConflict,
                 "two write indices: u1 (a and u1-000002)",
                 "spec.includeAliases to false");
@@ -476,11 +476,16 @@ class PreflightCheckTest {
     void noAliasGetsAnotherWriteIndex() {
         RestoreFacts facts = with(FINE, List.of(), List.of(new AliasInfo("shop", "shop-2", Optional.empty())));
         assertObstacle(
-                check(RestoreResources.restore(), facts, Optional.of(from(origin(Map.of("shop", true), Map.of())))),
+                check(
+                        RestoreResources.restore("includeAliases: true"),
+                        facts,
+                        Optional.of(from(origin(Map.of("shop", true), Map.of())))),
                 SnapshotReason.AliasConflict,
                 "two write indices: shop (a and shop-2)");
-        PreflightCheck.Result unmarked =
-                check(RestoreResources.restore(), facts, Optional.of(from(origin(Map.of("shop", false), Map.of()))));
+        PreflightCheck.Result unmarked = check(
+                RestoreResources.restore("includeAliases: true"),
+                facts,
+                Optional.of(from(origin(Map.of("shop", false), Map.of()))));
         assertThat(unmarked.obstacles()).isEmpty();
         assertThat(unmarked.preflight().unwritableAliases()).containsExactly("shop (a and shop-2)");
         assertThat(unmarked.preflight().notes())
@@ -492,7 +497,7 @@ class PreflightCheckTest {
     void renamedIndicesJoinNoAliasUnlessThatIsWanted() {
         String rename = "rename: {pattern: (.+), replacement: copy-$1}";
         assertThat(RestoreResources.restore(rename).getSpec().includeAliases()).isFalse();
-        assertThat(RestoreResources.restore().getSpec().includeAliases()).isTrue();
+        assertThat(RestoreResources.restore().getSpec().wantsAliases()).isTrue();
         Optional<Counts> counts = Optional.of(from(origin(Map.of("shop", true), Map.of())));
         RestoreFacts facts = with(FINE, List.of(), List.of(new AliasInfo("shop", "a", Optional.of(true))));
         assertThat(check(RestoreResources.restore(rename), facts, counts).obstacles())

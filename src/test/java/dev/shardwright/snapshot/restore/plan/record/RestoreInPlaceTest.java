@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.LoggedDecisions;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.RestoreFixtures;
 import dev.shardwright.snapshot.restore.RestoreResources;
 import dev.shardwright.snapshot.restore.RestoreWorld;
@@ -15,10 +16,12 @@ import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores over some indices of a cluster that is in use. */
@@ -61,6 +64,42 @@ class RestoreInPlaceTest {
 
     private FakeIndex index(String name) {
         return world.cluster.indices.get(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read_only,false", "read_only,true", "metadata,false", "metadata,true", "read,false", "read,true"})
+    void aRedIndexWithABlockIsRestoredWithTheOthersAndKeepsIt(String name, boolean isInSnapshot) {
+        String block = "index.blocks." + name;
+        overwrite("orders, " + OLD, "includeAliases: false", "lifecyclePolicies: Keep");
+        index("orders").shards.set(0, FakeIndex.Shard.LOST);
+        index("orders").settings.put(block, "true");
+        if (isInSnapshot) {
+            world.cluster.stored.get("orders").settings.put(block, "true");
+        }
+
+        assertThat(world.endsWith("Verified")).startsWith("40 documents in 2 indices");
+        assertThat(index("orders").settings)
+                .containsEntry(block, "true")
+                .containsEntry("index.number_of_replicas", "1");
+        assertThat(index(OLD).settings).doesNotContainKey(block);
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
+    void anIndexThatIsNotOverwrittenAfterAllGetsItsBlockBack(RequestOutcome outcome) {
+        for (int request = 0; request < 60; request++) {
+            overwrite("orders");
+            index("orders").settings.put("index.blocks.read_only", "true");
+            world.cluster.stored.get("orders").refusal = Optional.of("it cannot be upgraded");
+            AtomicInteger left = new AtomicInteger(request);
+            world.operator.outcomes = receiver -> left.getAndDecrement() == 0 ? outcome : RequestOutcome.Answered;
+
+            world.restore();
+
+            assertThat(world.endsWith("Refused")).contains("it cannot be upgraded");
+            assertThat(index("orders").open).isTrue();
+            assertThat(index("orders").settings).containsEntry("index.blocks.read_only", "true");
+        }
     }
 
     @ParameterizedTest
