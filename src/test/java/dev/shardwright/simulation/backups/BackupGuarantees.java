@@ -1,6 +1,7 @@
 package dev.shardwright.simulation.backups;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.RequiredSnapshot;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -40,6 +41,9 @@ final class BackupGuarantees {
 
     /** Snapshot and index of each successful read. */
     private final Set<List<String>> read = new HashSet<>();
+
+    /** The indices for which a Restore has run while the disk was full. */
+    private final Set<String> metFullDisk = new HashSet<>();
 
     /** The indices of each snapshot that were read since the last failure; null if one was read completely. */
     private Map<String, Set<String>> readSinceFailure;
@@ -88,6 +92,9 @@ final class BackupGuarantees {
 
     private void afterStatus(HasMetadata resource) {
         if (resource instanceof Restore restore) {
+            if (cluster.disk.available() == BackupStory.FREE_WHEN_FULL) {
+                metFullDisk.addAll(restore.getSpec().indices());
+            }
             Matcher failed = Pattern.compile("could not restore shard 0 of (\\S+):")
                     .matcher(StoredMessages.readable(
                             restore.getStatus().conditions().getFirst().getMessage()));
@@ -135,7 +142,9 @@ final class BackupGuarantees {
                 || SharedFilesCluster.files(stored).stream().anyMatch(knownLost::contains)) {
             violations.add("deletes " + index.name + ": " + LOST);
         }
-        if (lifecycle.getSpec().requireSnapshot().readsBack() && !read.contains(List.of(snapshot, index.name))) {
+        RequiredSnapshot required = lifecycle.getSpec().requireSnapshot();
+        boolean mustBeRead = required.waitsForRoom() || (required.readsBack() && !metFullDisk.contains(index.name));
+        if (mustBeRead && !read.contains(List.of(snapshot, index.name))) {
             violations.add("deletes " + index.name + " without a proof");
         }
     }

@@ -27,6 +27,9 @@ import java.util.SplittableRandom;
 
 /** An hour with a schedule, drills, retention, an IndexLifecycle and Restores, in which the storage loses files. */
 final class BackupStory {
+    /** No copy fits into this many bytes. */
+    static final long FREE_WHEN_FULL = 1;
+
     private final BackupNamespace namespace;
     private final SharedFilesCluster cluster;
     private final Random random;
@@ -135,7 +138,7 @@ final class BackupStory {
             case 10 -> restore("repositoryRef: {name: backups}, snapshot: _latest, verification: None", index);
             case 11, 12 -> any(namespace.all(Restore.class)).ifPresent(namespace.kubernetes::markDeleted);
             case 13 -> namespace.operator.kill();
-            case 14 -> setFreeBytes(random.nextBoolean() ? 1 : 1 << 20);
+            case 14 -> setFreeBytes(random.nextBoolean() ? FREE_WHEN_FULL : 1 << 20);
             case 15 -> cluster.outcome = random.nextBoolean() ? SnapshotInfo.State.FAILED : SnapshotInfo.State.SUCCESS;
             case 16 -> schedule.setStatus(null);
             case 17 ->
