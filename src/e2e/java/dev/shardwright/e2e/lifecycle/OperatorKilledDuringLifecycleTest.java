@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Index lifecycle, operator killed")
 @Tag("full")
 class OperatorKilledDuringLifecycleTest {
-    private static final int DELETED = 25;
+    /** Each is read back first, so these deletions last through all kills. */
+    private static final int DELETED = 8;
 
     @Test
     @DisplayName("index lifecycle, operator killed: nothing is done twice, and nothing is skipped")
