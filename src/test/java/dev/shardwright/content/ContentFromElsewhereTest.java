@@ -127,7 +127,8 @@ class ContentFromElsewhereTest {
         assertThat(world.settle()).isEmpty();
         assertThat(world.state())
                 .startsWith("Ready=False Stalled NameTaken: indexTemplates/logs")
-                .contains("choose another name", "at least 14");
+                .contains("choose another name", "higher priority")
+                .doesNotContain("Adopt");
         assertThat(world.edit(spec.formatted(", version: 14")).settle()).hasSize(existing.equals("Adopt") ? 1 : 0);
     }
 }

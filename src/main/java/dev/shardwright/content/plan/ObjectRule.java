@@ -100,9 +100,8 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                 ? Optional.of(new ObjectFinding(
                         id,
                         ContentReason.NameTaken,
-                        "it is built into Elasticsearch, which would write it again: choose another name. To replace it"
-                                + " until an upgrade, set existing: Adopt and give it a version of at least "
-                                + version))
+                        "it is built into Elasticsearch, which would write it again: choose another name. An index"
+                                + " template of your own comes before a built-in one if it has a higher priority"))
                 : Optional.empty();
     }
 
