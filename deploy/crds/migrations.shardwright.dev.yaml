@@ -161,9 +161,11 @@ spec:
                       type: array
                     skip:
                       description: "Definitions that are not copied and not compared,\
-                        \ as kind/name with * for any characters, for example IndexTemplate/logs\
+                        \ as kind/name with * for any characters, for example Pipeline/geo\
                         \ or IsmPolicy/*. The application then gets what the target\
-                        \ has under this name, or nothing. Default: none."
+                        \ has under this name, or nothing. A skipped template of the\
+                        \ target that makes data streams refuses ordinary writes to\
+                        \ the next index. Default: none."
                       items:
                         type: string
                         maxLength: 255
@@ -871,8 +873,8 @@ spec:
                           be read.
                         type: integer
                       kind:
-                        description: "DataStream, User, Role, Setting, or a kind of\
-                          \ spec.definitions."
+                        description: "DataStream, User, Role, Setting, Transform,\
+                          \ SlmPolicy, or a kind of spec.definitions."
                         type: string
                       names:
                         description: The first 50 names.

@@ -54,6 +54,7 @@ final class CatchUpSteps {
         if (context.hasSwitchedBefore()) {
             return;
         }
+        context.aliases().deleteReplaced(source, context::created);
         Optional<String> conflict = context.aliases().conflict(source, context.created());
         if (conflict.isPresent()) {
             throw new WaitingException(SnapshotReason.AliasConflict, conflict.get());
@@ -90,7 +91,7 @@ final class CatchUpSteps {
         }
         Counts counts = context.copies().counts(snapshot);
         context.copies().requireFreeNames(counts);
-        context.aliases().detachRemoved(context.copies().removedIn(counts));
+        context.aliases().giveUp(context.copies().removedIn(counts));
         context.next(context.report().at(Phase.CatchUpRestoring));
     }
 

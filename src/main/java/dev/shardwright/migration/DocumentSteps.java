@@ -65,7 +65,7 @@ final class DocumentSteps {
                     .pendingPolicies(context.policies().pending(source))
                     .build());
             result += ". What was written to the source during the copy can be missing"
-                    + context.report().removed() + context.policies().start().remark();
+                    + context.report().removed() + context.policies().start();
             context.markLater();
         } else {
             copy.settle();
@@ -181,15 +181,16 @@ final class DocumentSteps {
 
     /** False if the source must accept writes again, because the order needs a person or much time. */
     private boolean order(int number, Task task) {
+        SourceIndices source = context.source();
         if (task != Task.Finish) {
             context.createService();
-            SourceIndices source = context.source();
             Optional<String> closed = source.closedMessage();
             if (closed.isPresent()) {
                 throw new WaitingException(SnapshotReason.IndexClosed, closed.get());
             }
             context.target().require(source);
         }
+        context.aliases().deleteReplaced(source, context::created);
         try {
             context.documents().order(number, task);
             return true;

@@ -56,12 +56,14 @@ final class FirstCopySteps {
 
     void restoreFirstSnapshot() {
         Restore restore = context.round().restore();
+        String remark = "";
         if (context.spec().cutover() == null) {
             if (context.target().hasWorkAfterCopy()) {
                 context.target().require(context.source());
             }
+            remark = context.policies().goOnAfter(restore);
             context.markLater();
         }
-        context.next(context.report().copied(restore));
+        context.next(context.report().copied(restore, remark));
     }
 }

@@ -108,7 +108,7 @@ final class LastCopySteps {
             return;
         }
         context.copies().requireFreeNames(counts);
-        context.aliases().detachRemoved(context.copies().removedIn(counts));
+        context.aliases().giveUp(context.copies().removedIn(counts));
         context.next(context.report().at(Phase.DeltaRestoring));
     }
 

@@ -5,14 +5,19 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
+import dev.shardwright.migration.plan.ReplacedIndexRule;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.migration.plan.check.CopiedAliasesRule;
+import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the aliases of both clusters for {@link CopiedAliasesRule}, and takes them off copies that are no longer needed. */
@@ -69,6 +74,34 @@ record MigrationAliases(MigrationContext context) {
                             .put(alias.alias(), JsonNodeFactory.instance.objectNode()));
         }
         return all;
+    }
+
+    /** Clears the way for the Restore of a snapshot that lacks these copies. */
+    void giveUp(Set<String> removed) {
+        if (!removed.isEmpty()) {
+            deleteReplaced(context.source(), () -> removed);
+        }
+        detachRemoved(removed);
+    }
+
+    /**
+     * Deletes the copies of indices that ILM has replaced on the source. The next round copies what has replaced them.
+     *
+     * @param copies the indices of the target that this Migration has created, and that no round is about to fill
+     */
+    void deleteReplaced(SourceIndices source, Supplier<Set<String>> copies) {
+        IndexRenaming renamed =
+                new IndexRenaming(Optional.ofNullable(context.spec().rename()));
+        Set<String> replaced = ReplacedIndexRule.replaced(source.details()).stream()
+                .map(renamed::of)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (replaced.isEmpty()) {
+            return;
+        }
+        TargetCluster target = context.clusters().target();
+        replaced.retainAll(copies.get());
+        replaced.retainAll(MigrationClusters.namesIn(target).indices());
+        replaced.forEach(index -> target.deleteIndex(index, "ILM has replaced its index on the source"));
     }
 
     /**

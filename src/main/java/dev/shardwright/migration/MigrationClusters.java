@@ -18,6 +18,8 @@ import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.migration.plan.DefinitionContent;
+import dev.shardwright.migration.plan.PolicyStepRule;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.snapshot.TestCopies;
 import java.util.EnumSet;
@@ -50,7 +52,7 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
     }
 
     Selection sourceSelection(List<String> selected) {
-        return source.require(api -> Selection.on(api, TestCopies.excludedFrom(selected)));
+        return source.require(api -> Selection.on(api, TestCopies.excludedFrom(selected), Selection::followingIlm));
     }
 
     Selection targetSelection(List<String> selected) {
@@ -80,16 +82,40 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         }
     }
 
-    /** Allows writes to all of these indices that exist and are blocked, or may be blocked. */
-    void allowWrites(List<String> indices) {
+    /**
+     * Allows writes to all of these indices that exist and are blocked, or may be blocked.
+     *
+     * @return those that stay blocked, because ILM has begun an action that needs the block
+     */
+    List<String> allowWrites(List<String> indices) {
         Set<String> ours = Set.copyOf(indices);
-        source.require(api -> Outcome.then(
-                api.listIndices(),
-                all -> allowWrites(
-                        api,
-                        names(all, MigrationClusters::isBlocked)
-                                .filter(ours::contains)
-                                .toList())));
+        IndexList all = source.require(DataApi::listIndices);
+        List<String> kept = blockedByPolicies(all, ours);
+        List<String> blocked = names(all, MigrationClusters::isBlocked)
+                .filter(index -> ours.contains(index) && !kept.contains(index))
+                .toList();
+        source.require(api -> allowWrites(api, blocked));
+        return kept;
+    }
+
+    /** The application comes first: if the source does not show the steps, all indices accept writes again. */
+    private List<String> blockedByPolicies(IndexList all, Set<String> ours) {
+        List<String> managed = all.readable().stream()
+                .filter(index -> ours.contains(index.name())
+                        && isBlocked(index)
+                        && !index.settings()
+                                .getOrDefault(DefinitionContent.POLICY, "")
+                                .isBlank())
+                .map(IndexDetails::name)
+                .toList();
+        if (managed.isEmpty()) {
+            return List.of();
+        }
+        return source.attempt(api -> api.policyStates(managed)).orElse(Map.of()).entrySet().stream()
+                .filter(step -> managed.contains(step.getKey()) && PolicyStepRule.needsBlock(step.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     private static boolean isBlocked(IndexDetails index) {

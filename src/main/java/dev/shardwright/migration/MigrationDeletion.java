@@ -81,7 +81,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            String remark = context.policies().start().remark();
+            String remark = context.policies().start();
             if (!remark.isEmpty()) {
                 references.warn(deleted, SnapshotReason.LeftBehind, "the Migration is deleted" + remark);
             }

@@ -127,7 +127,7 @@ final class MigrationPreflight {
     }
 
     private void checkDefinitions(SourceIndices source) {
-        TargetNeeds needs = new TargetNeeds(spec, clusters, source);
+        TargetNeeds needs = new TargetNeeds(context.migration(), clusters, source);
         DefinitionPlan plan = needs.definitions();
         List<String> ofNodes = needs.nodeProblems(plan);
         unresolved = plan.problems().keySet().stream().map(Definition::toString).toList();

@@ -2,6 +2,7 @@ package dev.shardwright.migration;
 
 import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.plan.MarkedIndicesRule;
 import dev.shardwright.migration.plan.MigrationMark;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The steps of a Migration that let the source accept writes again: an interruption, and a roll-back. */
 final class RollBackSteps {
@@ -21,7 +23,8 @@ final class RollBackSteps {
 
     /** The source accepts writes again, and the Migration waits. */
     void interruptCutover() {
-        allowWrites(context.status().blockedIndices(), context.report().reopened());
+        allowWrites(
+                context.status().blockedIndices(), remark -> context.report().reopened());
     }
 
     void rollBack() {
@@ -59,7 +62,7 @@ final class RollBackSteps {
             MarkedIndicesRule.Accepted<String> accepted = MigrationStatusFactory.isFromMark(context.migration())
                     ? context.earlier().ownBlocks(blocked)
                     : MarkedIndicesRule.Accepted.whole(blocked);
-            allowWrites(accepted.own(), context.report().writable(accepted.remark()));
+            allowWrites(accepted.own(), remark -> context.report().writable(accepted.remark() + remark));
         }
     }
 
@@ -72,12 +75,17 @@ final class RollBackSteps {
     }
 
     /** The Secrets are needed until the status says that the source accepts writes. */
-    private void allowWrites(List<String> indices, MigrationStatus open) {
+    private void allowWrites(List<String> indices, Function<String, MigrationStatus> open) {
+        List<String> kept = List.of();
         if (!context.status().blockedIndices().isEmpty()) {
-            context.clusters().allowWrites(indices);
+            kept = context.clusters().allowWrites(indices);
             context.mark(MigrationMark.State.Open, context.clusters().source());
         }
-        context.write(open);
+        context.write(open.apply(
+                kept.isEmpty()
+                        ? ""
+                        : ". ILM has begun to shrink or downsample these indices of the source, so they keep the write"
+                                + " block that it needs: " + ShortList.of(kept)));
         context.references().releaseSecrets(context.migration());
     }
 }

@@ -115,7 +115,7 @@ final class SwitchSteps {
     void startPolicies() {
         context.markLater();
         context.mark(MigrationMark.State.Succeeded, context.clusters().target());
-        String remark = context.policies().start().remark();
+        String remark = context.policies().start();
         context.write(context.report().switched(remark));
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationDefinitions;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds out what the selected indices need on the target. It changes nothing. */
-record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices source) {
+record TargetNeeds(Migration migration, MigrationClusters clusters, SourceIndices source) {
     private static final String ALLOCATION = "index.routing.allocation.";
     private static final List<String> FILTERS = List.of("require.", "include.", "exclude.");
 
@@ -31,17 +32,21 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
         return Optional.ofNullable(spec.definitions()).orElseGet(() -> new MigrationDefinitions(null, null));
     }
 
+    private MigrationSpec spec() {
+        return migration.getSpec();
+    }
+
     DefinitionPlan definitions() {
-        IgnoredSettings ignored = IgnoredSettings.of(spec);
+        IgnoredSettings ignored = IgnoredSettings.of(spec());
         DefinitionPlan plan = new DefinitionPlan(
                 new ClusterDefinitions(clusters.source()),
                 new ClusterDefinitions(clusters.target()),
-                exceptions(spec).skip(),
-                ignored);
+                exceptions(spec()).skip(),
+                migration);
         for (IndexDetails index : source.details()) {
             new TreeMap<>(index.settings()).forEach((key, value) -> {
                 if (!ignored.contains(key)) {
-                    DefinitionContent.inSetting(key, value).forEach(plan::add);
+                    DefinitionContent.inSetting(key, value).forEach(plan::addOfIndex);
                 }
             });
         }
@@ -50,12 +55,12 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                 .filter(analysis::containsKey)
                 .flatMap(index -> DefinitionContent.inAnalysis(analysis.get(index)).stream())
                 .forEach(plan::add);
-        if (spec.source().external() != null && !source.indices().isEmpty() && !plan.skipsAll(Kind.IsmPolicy)) {
+        if (spec().source().external() != null && !source.indices().isEmpty() && !plan.skipsAll(Kind.IsmPolicy)) {
             clusters.source().require(api -> api.policies(source.indices())).stream()
                     .flatMap(index -> index.policy().stream())
                     .forEach(policy -> plan.add(Kind.IsmPolicy.named(policy)));
         }
-        exceptions(spec)
+        exceptions(spec())
                 .include()
                 .forEach(text -> plan.include(Definition.parse(text).orElseThrow()));
         addTemplates(plan);
@@ -64,7 +69,7 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
 
     /** After a cutover, the application uses the names that it knows. Without one, only the new names exist. */
     private void addTemplates(DefinitionPlan plan) {
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec().rename()));
         Set<String> ofStreams = source.streams().isEmpty()
                 ? Set.of()
                 : clusters.source().ask(DataApi::dataStreams).stream()
@@ -72,14 +77,17 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
                         .collect(Collectors.toSet());
         List<String> names = new ArrayList<>(source.streams());
         source.indices().stream().filter(index -> !ofStreams.contains(index)).forEach(names::add);
-        if (spec.cutover() == null && spec.rename() != null) {
+        List<String> streams = new ArrayList<>(source.streams());
+        if (spec().cutover() == null && spec().rename() != null) {
             names.replaceAll(renamed::of);
+            streams.replaceAll(renamed::of);
         } else {
-            names.addAll(plan.futureNames(TestCopies.excludedFrom(spec.indices())));
+            names.addAll(plan.futureNames(TestCopies.excludedFrom(spec().indices())));
         }
-        plan.addTemplatesFor(names);
-        if (spec.cutover() != null && spec.rename() != null) {
+        plan.addTemplatesFor(names, Set.copyOf(streams));
+        if (spec().cutover() != null && spec().rename() != null) {
             source.details().stream()
+                    .filter(index -> !ofStreams.contains(index.name()))
                     .filter(index ->
                             index.settings().keySet().stream().anyMatch(key -> key.endsWith(".rollover_alias")))
                     .forEach(index -> plan.addRenamedSeries(index.name(), renamed.of(index.name())));
@@ -117,9 +125,9 @@ record TargetNeeds(MigrationSpec spec, MigrationClusters clusters, SourceIndices
 
     /** The allocation filters of the indices, and of the templates that will be created, by their names. */
     private Map<String, Map<String, String>> filters(DefinitionPlan plan) {
-        IgnoredSettings ignored = IgnoredSettings.of(spec);
+        IgnoredSettings ignored = IgnoredSettings.of(spec());
         Map<String, Map<String, String>> all = new TreeMap<>();
-        if (!spec.copiesDocuments()) { // a copy of documents gets no filters
+        if (!spec().copiesDocuments()) { // a copy of documents gets no filters
             source.details().forEach(index -> all.put(index.name(), new TreeMap<>(index.settings())));
         }
         plan.missing()

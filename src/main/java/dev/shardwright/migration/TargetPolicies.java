@@ -6,6 +6,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
@@ -13,7 +14,9 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.migration.plan.IgnoredSettings;
@@ -23,20 +26,22 @@ import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The lifecycle policies of the copies. They have none until the switch. A restored index keeps its step in the policy, so
- * it continues there when it gets the name of the policy again.
+ * it continues there when it gets the name of the policy again, or begins an interrupted action again.
  */
 record TargetPolicies(Migration migration, MigrationReferences references, MigrationClusters clusters) {
-    private static final String WAY_OUT =
-            "Or set spec.ignoreIndexSettings: [" + POLICY + "] to finish without the policies";
+    private static final String WAY_OUT = "Or set spec.ignoreIndexSettings: [" + POLICY
+            + "] to finish without the policies: these indices then neither roll over nor expire";
 
     /** The message about policies that may not have been started; empty if there are none. */
     static Optional<String> message(List<PendingPolicy> pending) {
@@ -72,6 +77,10 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                         .add(isMember ? WantedCopy.nameOfMember(renamed.ofMember(index)) : renamed.of(index));
             }
         });
+        return entries(byPolicy);
+    }
+
+    private static List<PendingPolicy> entries(Map<String, List<String>> byPolicy) {
         return byPolicy.entrySet().stream()
                 .map(policy -> new PendingPolicy(policy.getKey(), policy.getValue()))
                 .toList();
@@ -92,13 +101,15 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         return byIndex;
     }
 
-    /** Gives each index its pending policy, unless it has one. A target without ILM does not know the setting. */
-    Accepted<PendingPolicy> start() {
-        if (isUnwanted()
-                || new ClusterDefinitions(clusters.target())
-                        .all(Definition.Kind.LifecyclePolicy)
-                        .isEmpty()) {
-            return Accepted.whole(List.of());
+    /**
+     * Gives each index its pending policy, unless it has one. A target without ILM does not know the setting.
+     *
+     * @return the end of the message of the result
+     */
+    String start() {
+        Optional<Set<String>> policies = policiesOfTarget();
+        if (policies.isEmpty()) {
+            return "";
         }
         List<PendingPolicy> pending = migration.getStatus().pendingPolicies();
         Accepted<PendingPolicy> accepted =
@@ -107,7 +118,57 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         accepted.own()
                 .forEach(policy -> policy.indices().forEach(index -> wanted.put(index, Optional.of(policy.name()))));
         set(wanted, WAY_OUT);
-        return accepted;
+        if (!migration.getSpec().copiesDocuments()) {
+            resume(wanted.keySet(), policies.get(), migration.getStatus().switchedAt());
+        }
+        return accepted.remark() + lacking(accepted.own(), policies.get());
+    }
+
+    /**
+     * Without a cutover, the indices were restored with their policies.
+     *
+     * @return the end of the message of the result
+     */
+    String goOnAfter(Restore restore) {
+        IndexRenaming renamed = renamed();
+        Map<String, List<String>> byPolicy = new TreeMap<>();
+        copied().forEach((index, policy) ->
+                byPolicy.computeIfAbsent(policy, first -> new ArrayList<>()).add(renamed.ofMember(index)));
+        byPolicy.remove("");
+        Optional<Set<String>> policies = byPolicy.isEmpty() ? Optional.empty() : policiesOfTarget();
+        if (policies.isEmpty()) {
+            return "";
+        }
+        resume(
+                byPolicy.values().stream().flatMap(List::stream).collect(Collectors.toSet()),
+                policies.get(),
+                restore.getStatus().finishedAt());
+        return lacking(entries(byPolicy), policies.get());
+    }
+
+    /** Empty if the copies get no policies. */
+    private Optional<Set<String>> policiesOfTarget() {
+        return isUnwanted()
+                ? Optional.empty()
+                : new ClusterDefinitions(clusters.target())
+                        .all(Definition.Kind.LifecyclePolicy)
+                        .map(Map::keySet);
+    }
+
+    private void resume(Set<String> copies, Set<String> policies, String copiedAt) {
+        new CarriedSteps(clusters.target())
+                .resume(copies, policies, Timestamps.parse(copiedAt).orElse(Instant.MAX), WAY_OUT);
+    }
+
+    /** A skipped policy that the target lacks. Its indices have its name, so they need nothing else. */
+    private static String lacking(List<PendingPolicy> named, Set<String> policies) {
+        List<PendingPolicy> lacking = named.stream()
+                .filter(policy -> !policies.contains(policy.name()))
+                .toList();
+        return lacking.isEmpty()
+                ? ""
+                : ". The target lacks these lifecycle policies, so their indices neither roll over nor expire until you"
+                        + " create them there: " + list(lacking);
     }
 
     /** Only an answer of the source refuses a policy of a mark. Without one, the names must show all, or the workflow waits. */
@@ -163,7 +224,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
             if (wanted.containsKey(index.name())
                     && policy.isPresent()
                             == index.settings().getOrDefault(POLICY, "").isBlank()
-                    && clusters.target().ask(api -> api.putSettings(index.name(), Map.of(POLICY, policy)))
+                    && clusters.target().ask(api -> api.putSettings(index.name(), settings(index, policy)))
                             instanceof Outcome.Refused<Done>(var why)) {
                 failed.put(index.name(), ErrorText.of(why));
             }
@@ -174,6 +235,17 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                     POLICY + " cannot be changed on the target for " + ShortList.of(failed.keySet()) + " ("
                             + failed.values().iterator().next() + "): correct the cause. " + advice);
         }
+    }
+
+    /** The copy of an index that the source has deleted has lost its aliases, so it must not wait for a rollover. */
+    private Map<String, Optional<String>> settings(IndexDetails index, Optional<String> policy) {
+        boolean cannotRollOver = policy.isPresent()
+                && migration.getStatus().removedOnSource().contains(index.name())
+                && index.settings().containsKey(PolicyState.ROLLOVER_ALIAS)
+                && !index.aliases().contains(index.settings().get(PolicyState.ROLLOVER_ALIAS));
+        return cannotRollOver
+                ? Map.of(POLICY, policy, PolicyState.ROLLED_OVER, Optional.of("true"))
+                : Map.of(POLICY, policy);
     }
 
     private boolean isUnwanted() {

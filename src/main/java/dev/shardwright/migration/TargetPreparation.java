@@ -36,6 +36,9 @@ record TargetPreparation(
         WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, MigrationClusters clusters) {
     private static final int MOST_IN_MESSAGE = 5;
 
+    /** A condition cuts its message at 1,500 characters, which could be in the middle of a command. */
+    private static final int LONGEST_WHOLE = 1_400;
+
     /** Why the fields about definitions and settings are not valid; empty if they are valid. */
     static Optional<String> problem(MigrationSpec spec) {
         MigrationDefinitions exceptions = TargetNeeds.exceptions(spec);
@@ -83,7 +86,7 @@ record TargetPreparation(
         if (!isReady()) {
             new TargetPolicies(migration, references, clusters).stopEarlier();
         }
-        TargetNeeds needs = new TargetNeeds(migration.getSpec(), clusters, source);
+        TargetNeeds needs = new TargetNeeds(migration, clusters, source);
         DefinitionPlan plan = needs.definitions();
         List<String> ofNodes = needs.nodeProblems(plan);
         if (!plan.problems().isEmpty() || !ofNodes.isEmpty()) {
@@ -139,11 +142,13 @@ record TargetPreparation(
                 .limit(MOST_IN_MESSAGE)
                 .forEach(problem -> parts.add(problem.getKey() + " " + problem.getValue()));
         if (!problems.isEmpty()) {
-            parts.add("To continue with the target as it is, add to spec.definitions.skip: "
+            parts.add("To continue with the target as it is, and accept what that does to the application, add to"
+                    + " spec.definitions.skip: "
                     + ShortList.of(
                             problems.keySet().stream().map(Definition::toString).toList()));
         }
-        return String.join(". ", parts);
+        String message = String.join(". ", parts);
+        return message.length() > LONGEST_WHOLE ? "status.waitingFor has the whole text: " + message : message;
     }
 
     private void write(boolean ready, Collection<String> copied, List<String> unresolved) {

@@ -2,6 +2,7 @@ package dev.shardwright.fakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.answer.Done;
@@ -112,6 +113,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     /** Whether the user of the operator may read and write them. */
     public boolean allowsMarks = true;
+
+    /** The lifecycles of those data streams that do not have a retention of seven days. */
+    public final Map<String, Optional<ObjectNode>> streamLifecycles = new TreeMap<>();
 
     /** The settings that the index template of each data stream gives a new index. */
     public final Map<String, Map<String, String>> streamTemplates = new TreeMap<>();

@@ -30,7 +30,12 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
 
     @Override
     default Reply<Outcome<Optional<ObjectNode>>> streamLifecycle(String stream) {
-        return accepted(Optional.of(JsonNodeFactory.instance.objectNode().put("data_retention", "7d")));
+        return accepted(cluster()
+                .streamLifecycles
+                .getOrDefault(
+                        stream,
+                        Optional.of(JsonNodeFactory.instance.objectNode().put("data_retention", "7d")))
+                .map(ObjectNode::deepCopy));
     }
 
     @Override
@@ -38,6 +43,28 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
         return accepted(cluster().indices.values().stream()
                 .filter(index -> indices.contains(index.name) && index.policyState.isPresent())
                 .collect(Collectors.toMap(index -> index.name, index -> index.policyState.orElseThrow())));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> putStreamLifecycle(String stream, ObjectNode lifecycle) {
+        cluster().streamLifecycles.put(stream, Optional.of(lifecycle.deepCopy().without("enabled")));
+        return enableStreamLifecycle(stream, lifecycle.path("enabled").asBoolean(true));
+    }
+
+    @Override
+    default Reply<Outcome<Done>> moveToStep(String name, PolicyState from, Optional<String> to) {
+        FakeIndex index = cluster().indices.get(name);
+        if (index == null || !index.policyState.equals(Optional.of(from))) {
+            return refused(400, "illegal_argument_exception", "index [" + name + "] is at another step");
+        }
+        cluster().change("moves " + name + " to " + to.orElse("the start") + " of " + from.action());
+        index.policyState = Optional.of(new PolicyState(
+                from.policy(),
+                from.action(),
+                to.orElse("first"),
+                Optional.of(cluster().clock.instant()),
+                from.ageFrom()));
+        return accepted(new Done());
     }
 
     /** Like IndexLifecycleTransition: three settings go with the state. */

@@ -59,7 +59,7 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
     boolean mayCreateJobs = true;
 
     final FakeDefinitions sourceDefinitions = new FakeDefinitions();
-    private final FakeDefinitions targetDefinitions = new FakeDefinitions();
+    final FakeDefinitions targetDefinitions = new FakeDefinitions();
     private final MigrationReferences references =
             new MigrationReferences(kubernetes, new OperatorPod("ns", "operator"));
     private int done;

@@ -4,6 +4,7 @@ import static dev.shardwright.fakes.FakeElasticsearch.accepted;
 import static dev.shardwright.fakes.FakeElasticsearch.refused;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The pipelines, templates, policies, users and privileges of a fake cluster. */
 public final class FakeDefinitions implements DefinitionApi, InventoryApi {
@@ -47,10 +49,13 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
     boolean hasIngestNode = true;
 
     /** A kind that is missing cannot be read. */
-    final Map<Stored, Set<String>> names =
-            new EnumMap<>(Map.of(Stored.StoredScript, Set.of(), Stored.User, Set.of(), Stored.Role, Set.of()));
+    final Map<Stored, Set<String>> names = new EnumMap<>(Stored.class);
     /** The actions that the user may not run; empty if the server does not say this. */
     Optional<Set<String>> deniedActions = Optional.of(Set.of());
+
+    FakeDefinitions() {
+        Stream.of(Stored.values()).forEach(kind -> names.put(kind, Set.of()));
+    }
 
     public static JsonNode json(String yaml) {
         return PARSED.computeIfAbsent(yaml, text -> Serialization.unmarshal("x: " + text, JsonNode.class)
@@ -123,6 +128,9 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
         if (content.toString().contains("index.opendistro.")) {
             return refused(400, "illegal_argument_exception", "unknown setting");
         }
+        if (definition.kind() == Kind.LegacyTemplate && overlapsIndexTemplate(content)) {
+            return refused(400, "illegal_argument_exception", "its patterns match those of a composable template");
+        }
         boolean lacksComponent = content.path("composed_of")
                 .valueStream()
                 .filter(name -> content.path("ignore_missing_component_templates")
@@ -135,6 +143,20 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
         created.add(definition.toString());
         stored.put(definition, content.deepCopy());
         return accepted(new Done());
+    }
+
+    /** Like MetadataIndexTemplateService, which accepts only the pattern * in this case. */
+    private boolean overlapsIndexTemplate(JsonNode legacy) {
+        List<String> own = legacy.path("index_patterns")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        return !own.contains("*")
+                && all(Kind.IndexTemplate).values().stream()
+                        .flatMap(template -> template.path("index_patterns").valueStream())
+                        .anyMatch(
+                                other -> own.stream().anyMatch(pattern -> Wildcards.inBoth(pattern, other.asText(), "x")
+                                        .isPresent()));
     }
 
     @Override

@@ -61,6 +61,7 @@ class MigrationPoliciesTest {
         ControlledMigration lacking = new ControlledMigration().clientFor(Phase.Restoring);
         assertThat(lacking.setUnreachable(true).run(LONG).result()).isEqualTo("Unknown Unreachable");
         lacking.change(Migrations.withSpec(lacking.resource, "definitions: {skip: ['*']}"));
+        lacking.target.isUnreachable = false;
         assertThat(lacking.run(LONG).result()).isEqualTo("True Verified");
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,6 +320,15 @@ class MigrationPreflightTest {
         migration.run(LONG);
         assertThat(migration.targetDefinitions.created).hasSize(5);
         assertThat(migration.status().leftBehind()).isEmpty();
+    }
+
+    @Test
+    void theObjectsOfModulesAreListedOnlyIfAUserHasCreatedThem() {
+        RecordedServer.install(migration.sourceDefinitions);
+        Stream.of("EnrichPolicy", "Transform", "SlmPolicy")
+                .forEach(kind -> migration.sourceDefinitions.names.put(Stored.valueOf(kind), Set.of("own")));
+        migration.run(LONG);
+        assertThat(leftBehind()).containsExactly("EnrichPolicy/own", "Transform/own", "SlmPolicy/own");
     }
 
     @Test

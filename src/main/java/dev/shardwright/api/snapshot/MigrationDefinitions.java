@@ -19,8 +19,9 @@ public record MigrationDefinitions(
         @Reported
         @Size(max = 200)
         @JsonPropertyDescription("Definitions that are not copied and not compared, as kind/name with * for any"
-                + " characters, for example IndexTemplate/logs or IsmPolicy/*. The application then gets what the"
-                + " target has under this name, or nothing. Default: none.")
+                + " characters, for example Pipeline/geo or IsmPolicy/*. The application then gets what the"
+                + " target has under this name, or nothing. A skipped template of the target that makes data streams"
+                + " refuses ordinary writes to the next index. Default: none.")
         List<String> skip) {
 
     public MigrationDefinitions {

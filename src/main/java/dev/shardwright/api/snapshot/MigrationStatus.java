@@ -143,7 +143,8 @@ public record MigrationStatus(
     /** The objects of one kind that only the source has. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record LeftBehind(
-            @JsonPropertyDescription("DataStream, User, Role, Setting, or a kind of spec.definitions.")
+            @JsonPropertyDescription(
+                    "DataStream, User, Role, Setting, Transform, SlmPolicy, or a kind of spec.definitions.")
             String kind,
 
             @JsonPropertyDescription("How many there are. Absent if they could not be read.")

@@ -103,6 +103,7 @@ public final class DocumentCopy {
                                     ? ": stop their writers before the copy"
                                     : ". They are copied once, while writes are blocked: spec.cutover.maxBlockSeconds must allow for that"));
         }
+        remarks.addAll(new TargetRollovers(migration, source, target).remarks(copies));
         copies.forEach(copy -> remarks.addAll(copy.translation().remarks()));
         return new Findings(obstacles, remarks);
     }
@@ -278,6 +279,7 @@ public final class DocumentCopy {
         List<WantedCopy> copies = wanted.of(wanted.selection());
         change(copies, WantedCopy::settingsAfterCopy);
         change(copies, WantedCopy::pipelines);
+        new TargetRollovers(migration, source, target).handOver(copies, view());
         new TargetStreams(migration.getSpec(), source, target).assemble(copies, Set.copyOf(copies().values()));
     }
 

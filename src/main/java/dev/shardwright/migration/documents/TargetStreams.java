@@ -1,6 +1,8 @@
 package dev.shardwright.migration.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.Wildcards;
@@ -9,6 +11,7 @@ import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.SwapApi;
+import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import java.util.ArrayList;
@@ -48,10 +51,41 @@ record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster tar
                     .filter(index -> !existing.getOrDefault(stream, List.of()).contains(index))
                     .toList();
             if (!missing.isEmpty()) {
+                copyLifecycle(stream);
                 target.require(api -> api.layoutApi().addBackingIndices(stream, missing));
             }
         });
         copyAliases(members.keySet());
+    }
+
+    /**
+     * A data stream can have another lifecycle than its template. This comes before the old indices, which the retention of
+     * the template could delete. Without a lifecycle on the source, a template that the user has skipped decides.
+     */
+    private void copyLifecycle(String stream) {
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
+        DataStreamInfo original = source.ask(DataApi::dataStreams).stream()
+                .filter(candidate -> renamed.of(candidate.name()).equals(stream))
+                .findFirst()
+                .orElseThrow(() -> new WaitingException(
+                        ConnectionReason.UnexpectedAnswer, "the source no longer lists the data stream for " + stream));
+        Optional<ObjectNode> wanted = source.require(api -> api.streamLifecycle(original.name()));
+        if (wanted.isPresent()) {
+            target.require(api -> api.putStreamLifecycle(stream, wanted.get().put("enabled", original.managed())));
+        } else if (skipped().stream().noneMatch(TargetStreams::canSkipTemplates)
+                && target.require(api -> api.streamLifecycle(stream))
+                        .filter(lifecycle -> lifecycle.has("data_retention"))
+                        .isPresent()) {
+            target.require(api -> api.enableStreamLifecycle(stream, false));
+        }
+    }
+
+    private List<String> skipped() {
+        return spec.definitions() == null ? List.of() : spec.definitions().skip();
+    }
+
+    private static boolean canSkipTemplates(String pattern) {
+        return pattern.equals("*") || pattern.startsWith("IndexTemplate/") || pattern.startsWith("ComponentTemplate/");
     }
 
     /** The data streams for which the target will have no template. That of the source is copied only for the old name. */
@@ -60,13 +94,11 @@ record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster tar
             return List.of();
         }
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
-        List<String> skipped =
-                spec.definitions() == null ? List.of() : spec.definitions().skip();
         List<JsonNode> templates = new ArrayList<>(templates(target).values());
         templates(source).forEach((name, template) -> {
             String definition = Definition.Kind.IndexTemplate.named(name).toString();
             if (ofSource.stream().anyMatch(stream -> isFor(template, stream))
-                    && skipped.stream().noneMatch(pattern -> Wildcards.match(pattern, definition))) {
+                    && skipped().stream().noneMatch(pattern -> Wildcards.match(pattern, definition))) {
                 templates.add(template);
             }
         });

@@ -46,6 +46,12 @@ final class TargetView {
         return Optional.ofNullable(indices.get(index)).map(IndexDetails::uuid);
     }
 
+    /** Whether an index of the target has this value. */
+    boolean hasSetting(String index, String key, String value) {
+        return indices.containsKey(index)
+                && value.equals(indices.get(index).settings().get(key));
+    }
+
     boolean hasAlias(String alias, String index) {
         return aliases.stream()
                 .anyMatch(found -> found.alias().equals(alias) && found.index().equals(index));

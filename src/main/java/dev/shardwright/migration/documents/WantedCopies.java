@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 /** Reads what the selected indices of the source become on the target. */
 record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors) {
     Selection selection() {
-        return source.require(api -> Selection.on(api, TestCopies.excludedFrom(spec.indices())));
+        return source.require(
+                api -> Selection.on(api, TestCopies.excludedFrom(spec.indices()), Selection::followingIlm));
     }
 
     /** The indices of a data stream come oldest first. Closed ones are left out. */

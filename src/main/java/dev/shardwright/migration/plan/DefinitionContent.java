@@ -8,6 +8,8 @@ import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the content of a definition means: which other definitions it names, and whether it works like another one. */
@@ -22,6 +24,8 @@ public final class DefinitionContent {
 
     private static final List<String> WITHOUT_EFFECT = List.of("_meta", "version", "description", "deprecated");
 
+    private static final Pattern OWN_PIPELINE = Pattern.compile("xpack_monitoring_.*|enrich-policy-reindex-\\d+");
+
     private DefinitionContent() {}
 
     /** The flat index settings of a template; missing for other kinds. */
@@ -29,7 +33,8 @@ public final class DefinitionContent {
         return template(kind, content).path("settings");
     }
 
-    private static JsonNode template(Kind kind, JsonNode content) {
+    /** The part of a template with its settings, mappings and aliases. */
+    static JsonNode template(Kind kind, JsonNode content) {
         return switch (kind) {
             case LegacyTemplate -> content;
             case IndexTemplate, ComponentTemplate -> content.path("template");
@@ -112,17 +117,25 @@ public final class DefinitionContent {
                 .forEach(name -> found.add(kind.named(name.textValue())));
     }
 
+    /** The age at which a lifecycle policy deletes an index; empty if it deletes none. */
+    static Optional<String> expiry(JsonNode policy) {
+        JsonNode phase = policy.at("/phases/delete");
+        return phase.path("actions").has("delete")
+                ? Optional.of(phase.path("min_age").asText("0ms"))
+                : Optional.empty();
+    }
+
     /** Whether a server or an integration has installed it. Its content then depends on the version. */
     static boolean isManaged(JsonNode content) {
         return content.at("/_meta/managed").asBoolean();
     }
 
-    /** Whether no user has created it. Old versions mark nothing as managed, but use names and patterns with a dot. */
+    /** Whether no user has created it. Old versions mark nothing as managed, and some modules do not mark their pipelines. */
     public static boolean isBuiltIn(String name, JsonNode content) {
         JsonNode patterns = content.path("index_patterns");
         return isManaged(content)
                 || name.startsWith(".")
-                || name.startsWith("xpack_monitoring_")
+                || OWN_PIPELINE.matcher(name).matches()
                 || content.path("_meta").has("shardwright_mark")
                 || (!patterns.isEmpty()
                         && patterns.valueStream()

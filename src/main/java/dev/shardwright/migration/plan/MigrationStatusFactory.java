@@ -76,9 +76,9 @@ public final class MigrationStatusFactory {
     }
 
     /** The first copy is complete. The Migration ends here if there is no cutover. */
-    public MigrationStatus copied(Restore restore) {
+    public MigrationStatus copied(Restore restore, String remark) {
         Condition compared = resultOf(restore);
-        return copied(compared::getReason, compared.getMessage(), documents(restore));
+        return copied(compared::getReason, compared.getMessage() + remark, documents(restore));
     }
 
     /** The same for either method. */
@@ -221,7 +221,8 @@ public final class MigrationStatusFactory {
     public String removed() {
         return before.removedOnSource().isEmpty()
                 ? ""
-                : ". The source no longer has these indices, which stay on the target without aliases: "
+                : ". The source no longer has these indices, which stay on the target without "
+                        + (copiesDocuments() ? "lifecycle policies and without " : "") + "aliases: "
                         + ShortList.of(before.removedOnSource())
                         + ". They can be incomplete, and patterns still find them: delete those that you do not need";
     }

@@ -2,12 +2,16 @@ package dev.shardwright.migration.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
+import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Which templates a server applies to a new index or data stream. */
 final class TemplateRule {
@@ -20,8 +24,36 @@ final class TemplateRule {
                         name -> templates.get(name).path("priority").asLong()));
     }
 
+    /** The index template that applies, or else the legacy templates, each after those that it overrides. */
+    static List<Definition> applied(Function<Kind, Map<String, JsonNode>> templates, String index) {
+        Optional<String> template = indexTemplate(templates.apply(Kind.IndexTemplate), index);
+        if (template.isPresent()) {
+            return List.of(Kind.IndexTemplate.named(template.get()));
+        }
+        Map<String, JsonNode> legacy = templates.apply(Kind.LegacyTemplate);
+        return matching(legacy, index).stream()
+                .sorted(Comparator.comparingLong(
+                        name -> legacy.get(name).path("order").asLong()))
+                .map(Kind.LegacyTemplate::named)
+                .toList();
+    }
+
+    /** The server refuses a new legacy template whose patterns overlap those of an index template, unless it matches all. */
+    static boolean isRefused(JsonNode legacy, Map<String, JsonNode> indexTemplates) {
+        List<String> patterns = patterns(legacy).toList();
+        return !patterns.contains("*")
+                && indexTemplates.values().stream()
+                        .flatMap(TemplateRule::patterns)
+                        .anyMatch(other -> patterns.stream().anyMatch(own -> Wildcards.inBoth(own, other, "x")
+                                .isPresent()));
+    }
+
+    private static Stream<String> patterns(JsonNode template) {
+        return template.path("index_patterns").valueStream().map(JsonNode::asText);
+    }
+
     /** All templates whose patterns match. */
-    static List<String> matching(Map<String, JsonNode> templates, String index) {
+    private static List<String> matching(Map<String, JsonNode> templates, String index) {
         return templates.entrySet().stream()
                 .filter(template -> template.getValue()
                         .path("index_patterns")
@@ -34,7 +66,7 @@ final class TemplateRule {
 
     /**
      * For each template of a user, a name that it matches and that these patterns would select, although no such index may
-     * exist today. An exclusion does not count for the template of a data stream: without it, the first write to the
+     * exist today. It has * where any characters can be. An exclusion does not count for the template of a data stream: without it, the first write to the
      * target would create a plain index.
      */
     static List<String> futureNames(Map<String, JsonNode> templates, Expressions selected) {
@@ -49,7 +81,7 @@ final class TemplateRule {
             Expressions counting = template.has("data_stream") ? new Expressions(patterns) : selected;
             for (JsonNode own : template.path("index_patterns")) {
                 patterns.stream()
-                        .flatMap(pattern -> Wildcards.inBoth(pattern, own.asText(), "example").stream())
+                        .flatMap(pattern -> Wildcards.inBoth(pattern, own.asText(), "*").stream())
                         .filter(index -> counting.selects(index, index.startsWith(".")))
                         .forEach(names::add);
             }

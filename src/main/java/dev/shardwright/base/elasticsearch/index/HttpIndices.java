@@ -104,12 +104,17 @@ public interface HttpIndices extends IndexApi {
         return catalogReader().lifecycle(stream);
     }
 
+    @Override
+    default Reply<Outcome<Done>> putStreamLifecycle(String stream, ObjectNode lifecycle) {
+        String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
+        return sendIfSupported(Request.put(path, lifecycle), stream);
+    }
+
     /** The request replaces the whole lifecycle, so it repeats the other fields. */
     @Override
     default Reply<Outcome<Done>> enableStreamLifecycle(String stream, boolean enabled) {
-        String path = "/_data_stream" + path(stream) + "/_lifecycle?master_timeout=20s&timeout=20s";
         return Outcome.then(streamLifecycle(stream), lifecycle -> lifecycle
-                .map(fields -> sendIfSupported(Request.put(path, fields.put("enabled", enabled)), stream))
+                .map(fields -> putStreamLifecycle(stream, fields.put("enabled", enabled)))
                 .orElseGet(() -> Reply.answer(new Accepted<>(new Done()))));
     }
 

@@ -79,7 +79,16 @@ public interface HttpLifecycle extends LifecycleApi {
 
     @Override
     default Reply<Outcome<Map<String, PolicyState>>> policyStates(List<String> indices) {
-        String fields = Stream.of("phase_definition", "action", "step", "step_time", "creation_date")
+        String fields = Stream.of(
+                        "phase_definition",
+                        "phase",
+                        "action",
+                        "step",
+                        "failed_step",
+                        "step_time",
+                        "creation_date",
+                        "shrink_index_name",
+                        "rollup_index_name")
                 .map("metadata.indices.*.ilm."::concat)
                 .collect(Collectors.joining(","));
         return Outcome.map(metadata().of(indices, fields, LifecycleJson.States.class), parts -> {
@@ -87,6 +96,23 @@ public interface HttpLifecycle extends LifecycleApi {
             parts.forEach(part -> all.putAll(part.byIndex()));
             return all;
         });
+    }
+
+    @Override
+    default Reply<Outcome<Done>> moveToStep(String index, PolicyState from, Optional<String> to) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ObjectNode action = body.objectNode().put("phase", from.phase()).put("action", from.action());
+        body.set("current_step", action.deepCopy().put("name", from.step()));
+        to.ifPresent(name -> action.put("name", name));
+        body.set("next_step", action);
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(
+                                "/_ilm/move/" + ExactNameClient.encoded(index),
+                                body.toString(),
+                                LifecycleJson.Moved.class,
+                                LifecycleJson.Moved::done),
+                        index);
     }
 
     @Override

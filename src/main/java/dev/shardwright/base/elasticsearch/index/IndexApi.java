@@ -47,6 +47,9 @@ public interface IndexApi {
     /** The fields of the lifecycle of a data stream that a request can set; empty if it has none. */
     Reply<Outcome<Optional<ObjectNode>>> streamLifecycle(String stream);
 
+    /** Replaces the whole lifecycle of a data stream. */
+    Reply<Outcome<Done>> putStreamLifecycle(String stream, ObjectNode lifecycle);
+
     /** The names of the ILM policies; empty if the server does not list them. */
     Reply<Optional<Set<String>>> lifecyclePolicies();
 

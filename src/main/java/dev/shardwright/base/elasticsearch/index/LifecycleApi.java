@@ -38,6 +38,13 @@ public interface LifecycleApi {
     /** Where ILM stands with each of these indices. Those without a state are missing. The server writes their mappings. */
     Reply<Outcome<Map<String, PolicyState>>> policyStates(List<String> indices);
 
+    /**
+     * Lets ILM run a step of the present action. Refused if the index is no longer at the step of this state.
+     *
+     * @param to the name of the step; empty for the first one of the action
+     */
+    Reply<Outcome<Done>> moveToStep(String index, PolicyState from, Optional<String> to);
+
     /** Removes the ILM policy of an index, with its state, its rollover alias and the mark that it has rolled over. */
     Reply<Outcome<Done>> removePolicy(String index);
 

@@ -4,6 +4,7 @@ import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.cluster.ClusterJson;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexPolicy;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
@@ -93,6 +94,13 @@ final class LifecycleJson {
         }
     }
 
+    record Moved(boolean acknowledged) {
+        Done done() {
+            require(acknowledged, "not every node has acknowledged the change");
+            return new Done();
+        }
+    }
+
     record States(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
         record Metadata(String clusterUuid, Optional<Map<String, Managed>> indices) {}
 
@@ -104,7 +112,11 @@ final class LifecycleJson {
                 Optional<String> action,
                 Optional<String> step,
                 Optional<String> stepTime,
-                Optional<String> creationDate) {}
+                Optional<String> creationDate,
+                Optional<String> phase,
+                Optional<String> failedStep,
+                Optional<String> shrinkIndexName,
+                Optional<String> rollupIndexName) {}
 
         /** Leaves out an index for which ILM has not entered a step yet. */
         Map<String, PolicyState> byIndex() {
@@ -120,7 +132,12 @@ final class LifecycleJson {
                                     state.action.get(),
                                     state.step.get(),
                                     state.stepTime.map(States::time),
-                                    state.creationDate.map(States::time)));
+                                    state.creationDate.map(States::time),
+                                    state.phase.orElse(""),
+                                    state.failedStep,
+                                    state.action.get().equals("downsample")
+                                            ? state.rollupIndexName
+                                            : state.shrinkIndexName));
                 }
             });
             return all;

@@ -9,9 +9,17 @@ import java.util.Optional;
  * @param policy the policy of its present phase
  * @param since when it entered this step
  * @param ageFrom its creation or rollover, from which the policy counts its age
+ * @param result the name that ILM has chosen for the shrunk or downsampled index
  */
 public record PolicyState(
-        Optional<String> policy, String action, String step, Optional<Instant> since, Optional<Instant> ageFrom) {
+        Optional<String> policy,
+        String action,
+        String step,
+        Optional<Instant> since,
+        Optional<Instant> ageFrom,
+        String phase,
+        Optional<String> failedStep,
+        Optional<String> result) {
     public static final String POLICY = "index.lifecycle.name";
     public static final String ROLLOVER_ALIAS = "index.lifecycle.rollover_alias";
 
@@ -20,6 +28,17 @@ public record PolicyState(
 
     /** The time in milliseconds from which ILM and the lifecycle of a data stream count the age of an index. */
     public static final String AGE_FROM = "index.lifecycle.origination_date";
+
+    /** A state in the phase hot, without a failed step and without another index. */
+    public PolicyState(
+            Optional<String> policy, String action, String step, Optional<Instant> since, Optional<Instant> ageFrom) {
+        this(policy, action, step, since, ageFrom, "hot", Optional.empty(), Optional.empty());
+    }
+
+    /** The step that ILM must complete next. */
+    public String unfinishedStep() {
+        return hasFailed() ? failedStep.orElse(step) : step;
+    }
 
     public boolean isAtRollover() {
         return action.equals("rollover");

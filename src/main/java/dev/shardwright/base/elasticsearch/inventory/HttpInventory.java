@@ -19,13 +19,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lists scripts, users and roles of Elasticsearch since 5.5 and of OpenSearch. */
+/** Lists scripts, users, roles, transforms and policies of Elasticsearch since 5.5 and of OpenSearch. */
 public record HttpInventory(ExactNameClient client) implements InventoryApi {
     /** Scripts have no list of their own. */
     private static final String SCRIPTS =
             "/_cluster/state/metadata?master_timeout=3s&filter_path=metadata.stored_scripts.*.lang";
+
+    private static final String ENRICH_POLICIES = "/_enrich/policy?filter_path=policies.config.*.name";
+    private static final String SLM_POLICIES = "/_slm/policy?filter_path=*.version";
+
+    /** The server returns at most 1,000 at once. */
+    private static final String TRANSFORMS = "/_transform?size=1000&filter_path=transforms.id,transforms._meta.managed";
 
     /** One field that each user or role has, and those that mark a built-in one. */
     private static final String FIELDS = "?filter_path=*.enabled,*.cluster,*.metadata._reserved,*.reserved,*.static";
@@ -39,7 +47,37 @@ public record HttpInventory(ExactNameClient client) implements InventoryApi {
                         .refusable());
             case User -> firstOffered(paths("user", "internalusers"));
             case Role -> firstOffered(paths("role", "roles"));
+            case EnrichPolicy -> ifOffered(ENRICH_POLICIES, HttpInventory::enrichPolicies);
+            case Transform -> ifOffered(TRANSFORMS, HttpInventory::transforms);
+            case SlmPolicy -> ifOffered(SLM_POLICIES, HttpInventory::slmPolicies);
         };
+    }
+
+    private Reply<Outcome<Optional<Set<String>>>> ifOffered(String path, Function<ObjectNode, Stream<String>> names) {
+        Request<Optional<Set<String>>> request = Request.get(
+                path,
+                ObjectNode.class,
+                answer -> Optional.of(names.apply(answer).collect(Collectors.toSet())));
+        return client.ask(
+                request.accepting(error -> isNotOffered(error) ? Optional.of(Optional.empty()) : Optional.empty())
+                        .as(Limits.Kind.TABLE)
+                        .refusable());
+    }
+
+    private static Stream<String> enrichPolicies(ObjectNode answer) {
+        return answer.findValuesAsText("name").stream();
+    }
+
+    /** Fleet and Kibana mark the transforms that they install. */
+    private static Stream<String> transforms(ObjectNode answer) {
+        return answer.path("transforms")
+                .valueStream()
+                .filter(transform -> !transform.at("/_meta/managed").asBoolean())
+                .map(transform -> transform.path("id").asText());
+    }
+
+    private static Stream<String> slmPolicies(ObjectNode answer) {
+        return answer.propertyStream().map(Map.Entry::getKey);
     }
 
     /** Open Distro, which Amazon's Elasticsearch domains run, has the API of OpenSearch under an older name. */

@@ -13,7 +13,10 @@ public interface InventoryApi {
     enum Stored {
         StoredScript,
         User,
-        Role
+        Role,
+        EnrichPolicy,
+        Transform,
+        SlmPolicy
     }
 
     /** The names of all that users have created; empty if the server does not offer this kind. */

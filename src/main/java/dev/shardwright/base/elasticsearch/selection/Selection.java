@@ -135,6 +135,12 @@ public record Selection(
                 dataOfUsers(list, streams));
     }
 
+    /** Like {@link #of}, and an index that ILM has renamed is still selected by its earlier name, as in a backup. */
+    public static Selection followingIlm(
+            Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
+        return of(withSuccessors(wanted, list), list, streams, features);
+    }
+
     /** Adds the indices that ILM has made of selected ones, and drops the names that are gone for that reason. */
     private static Expressions withSuccessors(Expressions wanted, IndexList list) {
         if (wanted.list().isEmpty()) {

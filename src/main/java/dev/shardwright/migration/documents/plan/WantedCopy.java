@@ -1,5 +1,8 @@
 package dev.shardwright.migration.documents.plan;
 
+import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLED_OVER;
+import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLOVER_ALIAS;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,6 +27,7 @@ public record WantedCopy(
         String target,
         Optional<String> stream,
         ObjectNode meanwhile) {
+
     private static final String POLICY = "index.lifecycle.name";
     private static final List<String> PIPELINES = List.of("index.default_pipeline", "index.final_pipeline");
     private static final String BACKING = ".ds-";
@@ -45,7 +49,7 @@ public record WantedCopy(
             settings.putIfAbsent(CopiedSettings.TIERS, settings.textNode("data_hot,data_content"));
             if (translation.settings().has(POLICY)) {
                 // It will never be the write index, so its policy must not wait for a rollover.
-                settings.put("index.lifecycle.indexing_complete", true);
+                settings.put(ROLLED_OVER, true);
             }
         }
         body.set("settings", settings);
@@ -67,6 +71,38 @@ public record WantedCopy(
     /** The pipelines, which the index gets when the copy is complete. */
     public Map<String, Optional<String>> pipelines() {
         return valuesOf(PIPELINES.stream().filter(translation.settings()::has).toList());
+    }
+
+    /** The alias that the policy of the index rolls over; empty if there is none. */
+    public Optional<String> rolloverAlias() {
+        return translation.settings().has(POLICY) && stream.isEmpty()
+                ? Optional.ofNullable(
+                        translation.settings().path(ROLLOVER_ALIAS).textValue())
+                : Optional.empty();
+    }
+
+    /** Whether writes to the alias of its policy go to this index. */
+    public boolean isWriteIndex() {
+        return rolloverAlias()
+                .map(aliases()::get)
+                .filter(alias -> alias.path("is_write_index").asBoolean(true))
+                .isPresent();
+    }
+
+    /**
+     * What the action rollover needs. A copy has no record of a rollover, so a setting must say that it is over.
+     *
+     * @param hasRolledOver whether the source has such a record
+     */
+    public Map<String, Optional<String>> rolloverSettings(boolean hasRolledOver) {
+        Map<String, Optional<String>> values = new TreeMap<>();
+        if (rolloverAlias().isPresent()) {
+            values.put(ROLLOVER_ALIAS, rolloverAlias());
+            if (translation.settings().path(ROLLED_OVER).asBoolean() || (hasRolledOver && !isWriteIndex())) {
+                values.put(ROLLED_OVER, Optional.of("true"));
+            }
+        }
+        return values;
     }
 
     /** What ends the settings for the time of the first copy. */

@@ -6,9 +6,11 @@ import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.ShortList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Decides whether the selected indices are of a sort, and in a state, in which they can be copied. */
 public record SelectionRule(MigrationSpec spec, Selection selection) {
@@ -34,7 +36,9 @@ public record SelectionRule(MigrationSpec spec, Selection selection) {
         checkClosed(findings);
         List<String> idle = spec.indices().stream()
                 .filter(entry -> entry.contains("*") && !entry.startsWith("-"))
-                .filter(pattern -> selection.names().stream().noneMatch(name -> Wildcards.match(pattern, name)))
+                .filter(pattern -> selection.names().stream()
+                        .flatMap(name -> Stream.concat(Stream.of(name), IlmNames.earlier(name, false).stream()))
+                        .noneMatch(name -> Wildcards.match(pattern, name)))
                 .toList();
         if (!idle.isEmpty() && !selection.names().isEmpty()) {
             findings.remark("these patterns of spec.indices select nothing on the source: " + ShortList.of(idle));

@@ -4,6 +4,7 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.migration.plan.TargetRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

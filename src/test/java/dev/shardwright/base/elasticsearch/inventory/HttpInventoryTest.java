@@ -14,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class HttpInventoryTest extends OneDataServerTest {
     private static final String NO_HANDLER = "{\"error\":\"no handler found for uri [/_x] and method [GET]\"}";
@@ -24,6 +25,9 @@ class HttpInventoryTest extends OneDataServerTest {
             User | /_plugins/_security/api/internalusers    | {"app":{"reserved":false},"admin":{"reserved":true}}
             Role | /_opendistro/_security/api/roles         | {"app":{"static":false},"all_access":{"static":true}}
             Role | /_xpack/security/role                    | {"app":{"cluster":[]}}
+            Transform | /_transform                         | {"transforms":[{"id":"fleet","_meta":{"managed":true}},{"id":"app"}]}
+            SlmPolicy | /_slm/policy                        | {"app":{"version":1}}
+            EnrichPolicy | /_enrich/policy                  | {"policies":[{"config":{"match":{"name":"app"}}}]}
             StoredScript | /_cluster/state/metadata         | {"metadata":{"stored_scripts":{"app":{"lang":"painless"},"painless#app":{"lang":"painless"}}}}
             """)
     void listsWhatUsersHaveCreatedAtThePathThatTheServerKnows(Stored kind, String path, String answer) {
@@ -33,6 +37,17 @@ class HttpInventoryTest extends OneDataServerTest {
         });
         assertThat(acceptedValue(api.inventoryApi().names(kind))).contains(Set.of("app"));
         assertThat(server.sent()).allMatch(request -> request.startsWith("GET ") && request.contains("filter_path"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Transform", "SlmPolicy", "EnrichPolicy"})
+    void aServerWithoutAModuleHasNoneOfItsObjects(Stored kind) {
+        server.answers(400, NO_HANDLER);
+        assertThat(acceptedValue(api.inventoryApi().names(kind))).isEmpty();
+        server.answers(200, "{}");
+        assertThat(acceptedValue(api.inventoryApi().names(kind))).contains(Set.of());
+        server.answers(403, "{\"error\":{\"type\":\"security_exception\",\"reason\":\"no\"}}");
+        assertThat(failure(api.inventoryApi().names(kind)).problem()).isEqualTo(FailureKind.FORBIDDEN);
     }
 
     @Test
