@@ -83,11 +83,12 @@ class LifecycleAfterRestoreTest {
         write(EVENTS, 3);
         write("app", 2);
 
-        // This action waits for a node that does not exist, so the snapshot finds ILM in the middle of it.
+        // Three shards cannot become two, so the snapshot finds ILM in the middle of this action.
         api.send("PUT", "/_ilm/policy/moving", """
-                {"policy": {"phases": {"warm": {"actions": {"allocate": {"require": {"box": "none"}}}}}}}""");
-        api.send("PUT", "/moved", "{\"settings\": {\"number_of_replicas\": 0, \"index.lifecycle.name\": \"moving\"}}");
-        until("the allocation", () -> step("moved").equals("check-allocation"));
+                {"policy": {"phases": {"warm": {"actions": {"shrink": {"number_of_shards": 2}}}}}}""");
+        api.send("PUT", "/moved", """
+                {"settings": {"number_of_shards": 3, "number_of_replicas": 0, "index.lifecycle.name": "moving"}}""");
+        until("the shrink", () -> step("moved").equals("check-target-shards-count"));
         api.send("PUT", "/day-2", "{\"settings\": {\"number_of_replicas\": 0, \"number_of_shards\": 2}}");
         write("day-2", 7);
     }
@@ -120,18 +121,17 @@ class LifecycleAfterRestoreTest {
     private void interruptedAction() {
         api.send("DELETE", "/moved", null);
         api.send("PUT", "/_ilm/policy/moving", """
-                {"policy": {"phases": {"warm": {"actions": {"readonly": {}}}}}}""");
+                {"policy": {"phases": {"warm": {"actions": {"set_priority": {"priority": 7}}}}}}""");
         resources.apply("Restore", "moved", """
                 snapshotRef: {name: first}
                 indices: [moved]
-                lifecyclePolicies: Keep
-                ignoreIndexSettings: [index.routing.allocation.require.box]""");
+                lifecyclePolicies: Keep""");
         resources.await(Restore.class, "moved", "Succeeded", "True", "Verified", SOON);
 
         until(
                 "the policy begins again",
                 () -> step("moved").equals("complete")
-                        && api.get("/moved/_settings").findPath("write").asBoolean());
+                        && api.get("/moved/_settings").findPath("priority").asInt() == 7);
     }
 
     private void shrunk() {

@@ -61,9 +61,10 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                 if (!replaced.isEmpty()) {
                     leftBehind.accept(restore, at.commands().describe(replaced));
                 }
-                if (run.resource().getStatus().lifecycles() != null) {
+                RestoreStatus.Lifecycles left = run.resource().getStatus().lifecycles();
+                if (left != null) {
                     leftBehind.accept(
-                            restore, run.resource().getStatus().lifecycles().message());
+                            restore, left.message() + (left.resume() == null ? "" : ". To resume: " + left.resume()));
                 }
             }
         });

@@ -11,6 +11,7 @@ import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
+import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
@@ -52,12 +53,17 @@ final class RestoredLifecycles {
     /** A refusal leaves the lifecycle of a restored data stream disabled. */
     private void holdAges(List<DataStreamInfo> streams) {
         Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
+        atRisk.retainAll(record.made().keySet());
+        if (atRisk.isEmpty()) {
+            return;
+        }
         Map<String, RestoredIndex> wanted = new TreeMap<>();
-        record.made().forEach((name, index) -> {
-            if (atRisk.contains(name)) {
-                wanted.put(name, new RestoredIndex(index.is(), Map.of(PolicyState.AGE_FROM, AgeHoldRule.NEVER)));
-            }
-        });
+        for (IndexDetails index : new RestoredIndices(cluster).read(atRisk)) {
+            String held = AgeHoldRule.held(index.settings().get(PolicyState.AGE_FROM));
+            wanted.put(
+                    index.name(),
+                    new RestoredIndex(record.made().get(index.name()).is(), Map.of(PolicyState.AGE_FROM, held)));
+        }
         new TemporaryChanges(cluster).apply(new SettingsChange(wanted, Map.of(), SettingsChange.Scope.All));
     }
 
@@ -76,19 +82,23 @@ final class RestoredLifecycles {
                         .filter(record::hasMade)
                         .forEach(index -> restored.put(index.name(), index));
         Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values(), streams);
+        // With Keep, the snapshot can have an age that an earlier Restore has held.
+        for (IndexDetails index : restored.values()) {
+            Optional<ManagedBy> removed =
+                    keepsPolicies() ? Optional.empty() : Optional.ofNullable(managed.get(index.name()));
+            if (removed.isPresent() || AgeHoldRule.isHeld(index)) {
+                report.unmanaged(index, removed.map(ManagedBy::policy), SettingsChange.isBlocked(index));
+            }
+        }
         if (!keepsPolicies()) {
             Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
-            for (IndexDetails index : restored.values()) {
-                if (managed.containsKey(index.name()) || AgeHoldRule.isHeld(index)) {
-                    report.unmanaged(
-                            index,
-                            Optional.ofNullable(managed.get(index.name())).map(ManagedBy::policy),
-                            SettingsChange.isBlocked(index));
-                }
-            }
             for (DataStreamInfo stream : streams) {
                 continueStream(stream, restored, name -> managed.containsKey(name) || atRisk.contains(name));
             }
+        } else {
+            streams.stream()
+                    .filter(stream -> PolicyResumptionRule.lacksWriteIndex(stream, restored))
+                    .forEach(this::rollOver);
         }
         report.status().ifPresent(result -> at.run()
                 .write(at.restore().getStatus().toBuilder().lifecycles(result).build()));
@@ -114,20 +124,26 @@ final class RestoredLifecycles {
             }
             cluster.require(api -> api.enableStreamLifecycle(stream.name(), true));
         }
-        String writeIndex = stream.indices().getLast();
-        if (writeIndex.equals(own.getLast())) {
-            Outcome<String> next = cluster.ask(api -> api.rollOverStream(stream.name()));
-            if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
-                report.notRolledOver(stream.name(), ErrorText.of(why));
-                return;
-            }
-            writeIndex = TargetCluster.accepted(next);
+        String last = stream.indices().getLast();
+        Optional<String> writeIndex = last.equals(own.getLast()) ? rollOver(stream) : Optional.of(last);
+        if (writeIndex.isEmpty()) {
+            return;
         }
-        if (hasLifecycle || hasPolicy(writeIndex)) {
+        if (hasLifecycle || hasPolicy(writeIndex.get())) {
             report.rolledOver(stream.name());
         } else {
             report.templateHasNoPolicy(stream.name());
         }
+    }
+
+    /** Returns the new write index; empty if the rollover was refused. */
+    private Optional<String> rollOver(DataStreamInfo stream) {
+        Outcome<String> next = cluster.ask(api -> api.rollOverStream(stream.name()));
+        if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
+            report.notRolledOver(stream.name(), ErrorText.of(why));
+            return Optional.empty();
+        }
+        return Optional.of(TargetCluster.accepted(next));
     }
 
     private boolean hasPolicy(String index) {

@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
@@ -65,14 +66,15 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         return managed;
     }
 
-    /** Has no entry for an index of a snapshot without a Snapshot resource. Only its state shows the policy then. */
+    /**
+     * The policy that an existing index had comes first, and then that of the snapshot. Without a Snapshot resource, an
+     * index has no entry, and only its state shows the policy.
+     */
     private Map<String, Optional<String>> knownPolicies(Collection<IndexDetails> restored) {
         Map<String, Optional<String>> known = new HashMap<>();
         Map<String, IndexCount> counts = at.counts().map(Counts::indices).orElse(Map.of());
         record.targets().forEach((source, target) -> {
-            if (record.inTheWay().containsKey(target) || record.replacement().isPresent()) {
-                known.put(target, Optional.empty());
-            } else if (counts.containsKey(source) && counts.get(source).origin() != null) {
+            if (counts.containsKey(source) && counts.get(source).origin() != null) {
                 known.put(
                         target,
                         Optional.ofNullable(counts.get(source).origin().policy())
@@ -98,6 +100,7 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         Instant start = Timestamps.parse(at.restore().getStatus().startedAt()).orElseThrow();
         List<IndexDetails> interrupted = indices.stream()
                 .filter(index -> states.containsKey(index.name()) && !SettingsChange.isBlocked(index))
+                .filter(index -> !PolicyResumptionRule.isSkipped(index))
                 .filter(index -> PolicyResumptionRule.beginsAgain(
                         managed.get(index.name()).policy(), states.get(index.name()), start))
                 .toList();
@@ -134,6 +137,12 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
             ManagedBy by = managed.get(index.name());
             alike.computeIfAbsent(rule.changes(index, by, state), first -> new ArrayList<>())
                     .add(index.name());
+            if (IlmNames.earlier(index.name(), false).stream()
+                    .anyMatch(source -> managed.containsKey(source) && !states.containsKey(source))) {
+                report.unfinishedCopy(index.name());
+            } else if (state.isEmpty() && PolicyResumptionRule.isDownsampledTwice(index)) {
+                report.downsampledTwice(index.name());
+            }
             Optional<String> alias = rule.aliasToRollOver(index, by, state);
             if (alias.isPresent() && !keeps) {
                 report.aliasStands(alias.get());

@@ -14,7 +14,6 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
-import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import java.time.Instant;
@@ -37,6 +36,7 @@ class RestoredLifecyclesTest {
     private static final String WRITE = ".ds-logs-2026.02.01-000002";
     private static final String FAILURES = ".fs-logs-2026.01.01-000001";
     private static final String KEEP = "lifecyclePolicies: Keep";
+    private static final String HELD = "200000000000000";
     private static final String LOGS = "logs-30d";
     private static final Instant BEFORE = Instant.parse("2020-02-01T00:00:00Z");
 
@@ -134,13 +134,13 @@ class RestoredLifecyclesTest {
     void theRetentionOfAStreamGoesOnOnlyForNewIndices() {
         RestoreWorld world = streamWithRetention(true);
         world.operator.before(
-                "count", () -> assertThat(settings(world, FAILURES)).containsEntry(AGE_FROM, AgeHoldRule.NEVER));
+                "count", () -> assertThat(settings(world, FAILURES)).containsEntry(AGE_FROM, HELD));
 
         String message = world.endsWith("Verified");
 
         assertThat(world.cluster.streams).allMatch(DataStreamInfo::managed);
         assertThat(List.of(OLD, WRITE, FAILURES))
-                .allSatisfy(index -> assertThat(settings(world, index)).containsEntry(AGE_FROM, AgeHoldRule.NEVER));
+                .allSatisfy(index -> assertThat(settings(world, index)).containsEntry(AGE_FROM, HELD));
         assertThat(settings(world, writeIndex(world))).doesNotContainKey(AGE_FROM);
         assertThat(message).endsWith(put(OLD + "," + WRITE + "," + FAILURES, "{\"" + AGE_FROM + "\":null}"));
     }
@@ -262,8 +262,74 @@ class RestoredLifecyclesTest {
     }
 
     @Test
-    void anOverwrittenIndexKeepsTheTimeOfItsRollover() {
-        RestoreWorld world = streamWithRetention(true, "indices: [" + WRITE + "]", "conflict: Overwrite", KEEP);
+    void theCommandSetsTheAgeThatAnIndexHad() {
+        RestoreWorld world = streamWithRetention(true);
+        world.cluster.stored.get(OLD).settings.put(AGE_FROM, "1234");
+
+        assertThat(world.endsWith("Verified")).contains(put(OLD, "{\"" + AGE_FROM + "\":1234}"));
+        assertThat(settings(world, OLD)).containsEntry(AGE_FROM, "200000000001234");
+    }
+
+    @Test
+    void anAgeThatTheSnapshotHoldsIsNamedAlsoWithKeep() {
+        RestoreWorld world = streamWithRetention(true, KEEP);
+        world.cluster.stored.get(OLD).settings.put(AGE_FROM, HELD);
+
+        assertThat(world.endsWith("Verified")).endsWith(put(OLD, "{\"" + AGE_FROM + "\":null}"));
+    }
+
+    @Test
+    void aSecondRestoreOverAnUnmanagedIndexStillNamesThePolicy() {
+        RestoreWorld world = streamWithPolicy("indices: [" + OLD + "]", "conflict: Overwrite");
+        FakeIndex present = world.cluster.add(new FakeIndex(OLD, OLD + "0", 1, Map.of()));
+        world.cluster.replaceable.put(OLD, Identity.of(present.details()));
+
+        assertThat(world.endsWith("Verified")).endsWith(setPolicy(OLD));
+    }
+
+    @Test
+    void aKeptStreamWhoseNewIndexTheSnapshotLacksRollsOverAgain() {
+        RestoreWorld world = streamWithPolicy(KEEP);
+        managed(world, WRITE, "complete", "complete").settings.put(ROLLED_OVER, "true");
+
+        world.endsWith("Verified");
+
+        assertThat(writeIndex(world)).isNotEqualTo(WRITE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wait_for_snapshot, wait-for-snapshot, false", "migrate, check-migration, false", "delete, delete, true"
+    })
+    void anIndexThatWaitsOrIsSkippedKeepsItsState(String action, String step, String skip) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", action, step).settings.put("index.lifecycle.skip", skip);
+        world.countStored();
+
+        world.endsWith("Verified");
+
+        assertThat(world.cluster.indices.get("day").policyState).isPresent();
+    }
+
+    @Test
+    void whatAnInterruptedActionLeavesIsNamed() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", "shrink", "aliases");
+        managed(world, "shrink-abcd-day", "shrink", "is-shrunken-index");
+        managed(world, "downsample-1d-old", "delete", "delete")
+                .settings
+                .putAll(Map.of(
+                        "index.downsample.origin.name", "old", "index.downsample.source.name", "downsample-1h-old"));
+        world.countStored();
+
+        assertThat(world.endsWith("Verified"))
+                .contains("had not finished shrink-abcd-day", "begins again with downsample-1d-old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Keep, 1234", "Remove, 200000000001234"})
+    void anOverwrittenIndexKeepsTheTimeOfItsRollover(String policies, String time) {
+        RestoreWorld world = streamWithRetention(
+                true, "indices: [" + WRITE + "]", "conflict: Overwrite", "lifecyclePolicies: " + policies);
         FakeIndex present = world.cluster.add(new FakeIndex(WRITE, WRITE + "0", 1, Map.of()));
         world.cluster.replaceable.put(WRITE, Identity.of(present.details()));
         world.cluster.add(new FakeIndex("next", "n", 1, Map.of("index.creation_date", "1234")));
@@ -271,7 +337,7 @@ class RestoredLifecyclesTest {
 
         world.endsWith("Verified");
 
-        assertThat(settings(world, WRITE)).containsEntry(AGE_FROM, "1234");
+        assertThat(settings(world, WRITE)).containsEntry(AGE_FROM, time);
     }
 
     @ParameterizedTest
@@ -326,7 +392,7 @@ class RestoredLifecyclesTest {
             assertThat(world.endsWith("Verified")).contains("New documents of logs go to a new index");
             assertThat(world.cluster.streams).allMatch(DataStreamInfo::managed);
             assertThat(writeIndex(world)).isNotEqualTo(WRITE);
-            assertThat(settings(world, OLD)).containsEntry(AGE_FROM, AgeHoldRule.NEVER);
+            assertThat(settings(world, OLD)).containsEntry(AGE_FROM, HELD);
         }
     }
 

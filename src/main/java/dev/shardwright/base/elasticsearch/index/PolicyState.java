@@ -2,6 +2,7 @@ package dev.shardwright.base.elasticsearch.index;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Where ILM stands with an index. A snapshot has this state, and a restore brings it back, also without the policy.
@@ -29,6 +30,15 @@ public record PolicyState(
     /** The time in milliseconds from which ILM and the lifecycle of a data stream count the age of an index. */
     public static final String AGE_FROM = "index.lifecycle.origination_date";
 
+    /** The waits that do not depend on an earlier step of their action. */
+    private static final Set<String> WAITS = Set.of(
+            "complete",
+            "check-rollover-ready",
+            "check-migration",
+            "check-ts-end-time-passed",
+            "wait-for-shard-history-leases",
+            "wait-for-snapshot");
+
     /** A state in the phase hot, without a failed step and without another index. */
     public PolicyState(
             Optional<String> policy, String action, String step, Optional<Instant> since, Optional<Instant> ageFrom) {
@@ -48,8 +58,8 @@ public record PolicyState(
         return step.equals("ERROR");
     }
 
-    /** Whether ILM only waits for the next phase or for the conditions of the rollover. It repeats a failed check of these. */
+    /** Whether ILM only waits, and checks again by itself. It also repeats a failed check of the rollover. */
     public boolean isAtRest() {
-        return step.equals("complete") || step.equals("check-rollover-ready") || (isAtRollover() && hasFailed());
+        return WAITS.contains(step) || (isAtRollover() && hasFailed());
     }
 }

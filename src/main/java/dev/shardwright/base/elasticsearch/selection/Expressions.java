@@ -46,10 +46,13 @@ public record Expressions(List<String> list) {
         return in;
     }
 
-    /** Whether an index is selected by a name that it had before ILM renamed it, and not excluded by its own. */
-    public boolean selectsEarlier(String name, List<String> earlier, boolean hidden) {
-        return earlier.stream().anyMatch(known -> selects(known, List.of(), hidden || known.startsWith(".")))
-                && list.stream().noneMatch(e -> e.startsWith("-") && Wildcards.match(e.substring(1), name));
+    /**
+     * Whether an index is selected by a name that it had before ILM renamed it.
+     *
+     * @param present its own name and its aliases, by which it can be excluded
+     */
+    public boolean selectsEarlier(List<String> earlier, List<String> present, boolean hidden) {
+        return earlier.stream().anyMatch(known -> selects(known, present, hidden || known.startsWith(".")));
     }
 
     /** The names without patterns and exclusions. They should exist. */

@@ -122,7 +122,7 @@ public record Selection(
             Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
         Set<String> copies = testCopies(list, streams);
         return of(
-                withSuccessors(wanted, list),
+                withSuccessors(wanted, list, streams),
                 new IndexList(
                         list.readable().stream()
                                 .filter(i -> !copies.contains(i.name()))
@@ -138,16 +138,17 @@ public record Selection(
     /** Like {@link #of}, and an index that ILM has renamed is still selected by its earlier name, as in a backup. */
     public static Selection followingIlm(
             Expressions wanted, IndexList list, List<DataStreamInfo> streams, boolean features) {
-        return of(withSuccessors(wanted, list), list, streams, features);
+        return of(withSuccessors(wanted, list, streams), list, streams, features);
     }
 
     /** Adds the indices that ILM has made of selected ones, and drops the names that are gone for that reason. */
-    private static Expressions withSuccessors(Expressions wanted, IndexList list) {
+    private static Expressions withSuccessors(Expressions wanted, IndexList list, List<DataStreamInfo> streams) {
         if (wanted.list().isEmpty()) {
             return wanted;
         }
         Map<String, Candidate> indices = new HashMap<>();
         Candidate.of(list).forEach(index -> indices.put(index.name(), index));
+        Set<String> existing = names(Candidate.of(list), streams);
         List<String> entries = new ArrayList<>(wanted.list());
         // A mounted index has its earlier name as an alias.
         IlmNames.successors(
@@ -155,8 +156,11 @@ public record Selection(
                         name -> !Collections.disjoint(
                                 IlmNames.earlier(name, true), indices.get(name).aliases()))
                 .forEach((name, earlier) -> {
-                    if (wanted.selectsEarlier(name, earlier, indices.get(name).hidden())) {
-                        entries.removeAll(earlier);
+                    Candidate index = indices.get(name);
+                    List<String> present = Stream.concat(Stream.of(name), index.aliases().stream())
+                            .toList();
+                    if (wanted.selectsEarlier(earlier, present, index.hidden())) {
+                        entries.removeIf(entry -> earlier.contains(entry) && !existing.contains(entry));
                         entries.add(name);
                     }
                 });

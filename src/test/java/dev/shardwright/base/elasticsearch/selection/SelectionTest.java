@@ -151,12 +151,15 @@ class SelectionTest {
                 "day-*           | day-4,downsample-1h-day-1,partial-day-3,shrink-xgng-day-2",
                 "day-1           | downsample-1h-day-1",
                 "day-*,-day-1    | day-4,partial-day-3,shrink-xgng-day-2",
-                "day-*,-shrink-* | day-4,downsample-1h-day-1,partial-day-3"
+                "day-*,-shrink-* | day-4,downsample-1h-day-1,partial-day-3",
+                "day-*,-private  | day-4,downsample-1h-day-1,partial-day-3",
+                "day-2           | moved,shrink-xgng-day-2"
             })
     void aBackupKeepsWhatIlmHasRenamed(String list, String names) {
         List<IndexDetails> indices = List.of(
                 index("downsample-1h-day-1", false, Optional.of(false)),
-                index("shrink-xgng-day-2", false, Optional.of(false), "day-2"),
+                index("shrink-xgng-day-2", false, Optional.of(false), "day-2", "private"),
+                index("moved", false, Optional.of(false), "day-2"),
                 index("partial-day-3", false, Optional.of(false), "day-3"),
                 index("day-4", false, Optional.of(false)),
                 index("restored-day-4", false, Optional.of(false)));

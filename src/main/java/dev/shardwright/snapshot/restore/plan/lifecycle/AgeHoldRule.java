@@ -4,17 +4,18 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Keeps the lifecycle of a data stream from deleting or downsampling restored indices, while it manages the others. It
- * cannot be turned off for one index, so the age of these indices begins at a time that never comes.
+ * cannot be turned off for one index, so the time from which their age counts is moved thousands of years ahead.
  */
 public final class AgeHoldRule {
-    /** 9999-12-31, in milliseconds. */
-    public static final String NEVER = "253402214400000";
+    /** About 6,300 years in milliseconds. It is added to a time that the index has, so that this can be set again. */
+    private static final long AHEAD = 200_000_000_000_000L;
 
     private AgeHoldRule() {}
 
@@ -28,10 +29,27 @@ public final class AgeHoldRule {
                 .flatMap(stream -> stream.managed() || disabled.contains(stream.name())
                         ? stream.all().stream()
                         : stream.failures().stream())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** @param time the present value of the setting; null if it is not set */
+    public static String held(String time) {
+        long millis = millis(time);
+        return Long.toString(millis < AHEAD ? AHEAD + millis : millis);
     }
 
     public static boolean isHeld(IndexDetails index) {
-        return NEVER.equals(index.settings().get(PolicyState.AGE_FROM));
+        return millis(index.settings().get(PolicyState.AGE_FROM)) >= AHEAD;
+    }
+
+    /** The value of the setting before it was held; null if it was not set. */
+    public static Long released(IndexDetails index) {
+        long millis = millis(index.settings().get(PolicyState.AGE_FROM)) - AHEAD;
+        return millis > 0 ? Long.valueOf(millis) : null;
+    }
+
+    /** The default is -1. */
+    private static long millis(String time) {
+        return time != null && time.matches("[0-9]{1,18}") ? Long.parseLong(time) : 0;
     }
 }

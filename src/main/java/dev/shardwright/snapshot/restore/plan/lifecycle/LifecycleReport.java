@@ -44,7 +44,7 @@ public final class LifecycleReport {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         policy.ifPresent(name -> settings.put(PolicyState.POLICY, name));
         if (AgeHoldRule.isHeld(index)) {
-            settings.putNull(PolicyState.AGE_FROM);
+            settings.put(PolicyState.AGE_FROM, AgeHoldRule.released(index));
         }
         unmanaged.add(index.name());
         changes.computeIfAbsent(new Change(settings.toString(), isBlocked), first -> new ArrayList<>())
@@ -90,6 +90,17 @@ public final class LifecycleReport {
                 "PUT",
                 "/_data_stream/" + UrlText.of(stream) + "/_lifecycle",
                 lifecycle.deepCopy().put("enabled", true).toString()));
+    }
+
+    /** @param index the target of a shrink or downsampling whose source begins its policy again */
+    public void unfinishedCopy(String index) {
+        say("ILM had not finished %s. The source of each is restored too, so you can delete them", index);
+    }
+
+    public void downsampledTwice(String index) {
+        say(
+                "ILM begins again with %s, and fails at the first downsampling: delete them yourself when they are due",
+                index);
     }
 
     public void notPrepared(String index) {

@@ -50,6 +50,28 @@ public final class PolicyResumptionRule {
                 && (state.hasFailed() || state.since().filter(start::isBefore).isEmpty());
     }
 
+    /** Whether a user or an unfinished shrink has stopped ILM for this index. Removing its state would end that. */
+    public static boolean isSkipped(IndexDetails index) {
+        return Boolean.parseBoolean(index.settings().get("index.lifecycle.skip"));
+    }
+
+    /**
+     * Whether the last index of a restored data stream has rolled over. A snapshot lacks an index that was created while
+     * it ran. ILM would never roll over again, and would delete the whole data stream with this index.
+     */
+    public static boolean lacksWriteIndex(DataStreamInfo stream, Map<String, IndexDetails> restored) {
+        IndexDetails last = stream.indices().isEmpty()
+                ? null
+                : restored.get(stream.indices().getLast());
+        return last != null && Boolean.parseBoolean(last.settings().get(PolicyState.ROLLED_OVER));
+    }
+
+    /** Whether ILM fails if it begins again: it refuses to downsample to a shorter interval than the index has. */
+    public static boolean isDownsampledTwice(IndexDetails index) {
+        String origin = index.settings().get("index.downsample.origin.name");
+        return origin != null && !origin.equals(index.settings().get("index.downsample.source.name"));
+    }
+
     /** What to record before the state is removed. That also removes these settings, and the age of the index. */
     public static ManagedBy beforeRemoval(ManagedBy managed, IndexDetails index, PolicyState state) {
         Map<String, String> settings = new TreeMap<>();

@@ -145,7 +145,7 @@ public final class RestoreSelection {
     }
 
     private boolean isSelectedIndex(String index) {
-        boolean isSuccessor = wanted.selectsEarlier(index, successors.getOrDefault(index, List.of()), false)
+        boolean isSuccessor = wanted.selectsEarlier(successors.getOrDefault(index, List.of()), List.of(index), false)
                 && !facts.leftOut().contains(index);
         if (!(selects(index) || isSuccessor) || isLeftToFeatures(index)) {
             return false;

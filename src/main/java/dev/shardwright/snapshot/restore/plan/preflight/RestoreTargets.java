@@ -54,14 +54,16 @@ record RestoreTargets(
         Coverage coverage = selection.coverage();
         List<String> missing = new ArrayList<>();
         for (String name : new Expressions(spec.indices()).plainNames().toList()) {
+            if (snapshot.indices().contains(name) || snapshot.dataStreams().contains(name)) {
+                continue;
+            }
             Optional<String> successor = selection.successorOf(name);
             if (successor.isPresent()) {
                 obstacles.add(new Obstacle(
                         SnapshotReason.IndexMissing,
                         "spec.indices: a lifecycle has moved the documents of " + name + " to another index: name "
                                 + successor.get() + " in its place"));
-            } else if (!snapshot.indices().contains(name)
-                    && !snapshot.dataStreams().contains(name)) {
+            } else {
                 missing.add(withIndicesOfAlias(name, counts, facts));
             }
         }

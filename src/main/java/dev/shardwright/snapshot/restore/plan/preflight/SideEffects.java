@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -45,7 +46,7 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
             });
         }
         rolloverTimes().forEach((index, time) -> kept.computeIfAbsent(index, first -> new TreeMap<>())
-                .put(PolicyState.AGE_FROM, time));
+                .put(PolicyState.AGE_FROM, spec.keepsPolicies() ? time : AgeHoldRule.held(time)));
         return kept;
     }
 
@@ -111,11 +112,7 @@ public record SideEffects(RestoreSpec spec, RestoreFacts facts, RestoreTargets c
         facts.indices().forEach(index -> present.put(index.name(), index));
         Map<String, String> times = new TreeMap<>();
         for (DataStreamInfo stream : facts.streams()) {
-            for (int place = 1;
-                    spec.keepsPolicies()
-                            && stream.managed()
-                            && place < stream.indices().size();
-                    place++) {
+            for (int place = 1; stream.managed() && place < stream.indices().size(); place++) {
                 IndexDetails index = present.get(stream.indices().get(place - 1));
                 IndexDetails next = present.get(stream.indices().get(place));
                 if (next != null && !stored.contains(next.name()) && index != null && overwritten.contains(index)) {

@@ -128,7 +128,7 @@ public record WantedPart(RestoreSpec spec) {
         return names(snapshot).filter(name -> {
             boolean isHidden = hidden.has(name) && !spec.indices().contains(".*");
             return wanted.selects(name, isHidden || name.startsWith("."))
-                    || wanted.selectsEarlier(name, successors.getOrDefault(name, List.of()), isHidden);
+                    || wanted.selectsEarlier(successors.getOrDefault(name, List.of()), List.of(name), isHidden);
         });
     }
 
