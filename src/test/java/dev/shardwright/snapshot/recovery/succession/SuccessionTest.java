@@ -206,6 +206,30 @@ class SuccessionTest {
         assertThat(writes()).isTrue();
     }
 
+    /** The value for spec.succeeds that the repository reports to a new cluster without spec.restoreFrom. */
+    private String predecessor() {
+        world.kubernetes.recovery = new RecoveryState(Optional.empty(), true, false);
+        world.reconcile();
+        return RecoveryChoice.in(world.resource).orElseThrow().writer();
+    }
+
+    @Test
+    void unreadableSnapshotsAreThoseOfAPredecessor() {
+        taken("a", 1, "lost", "here", 2).unreadable = true;
+        assertThat(predecessor()).isNotEmpty();
+        assertThat(world.resource.getStatus().recovery().message()).contains("cannot be read");
+    }
+
+    @Test
+    void clusterWhoseNewClaimsHaveItsOldVolumesHasNoPredecessor() {
+        takenWithOwnUuid("a", 1, "here");
+        world.reconcile();
+        world.resource.setStatus(null);
+        world.restartOperator();
+        assertThat(predecessor()).isNull();
+        assertThat(writes()).isTrue();
+    }
+
     @Test
     void warningFollowsTheSpecWhateverTheStoredMessage() {
         spec("allowSecondWriter: true");
