@@ -3,6 +3,7 @@ package dev.shardwright.content.plan.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.content.ContentWorld;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,15 @@ class ContentSettingsTest {
         ContentWorld world = new ContentWorld("clusterSettings: {xpack.notification.a: 1}");
         assertThat(world.settle()).hasSize(1);
         assertThat(world.edit("").settle()).containsExactly("settings {xpack.notification.a=null}");
+    }
+
+    @Test
+    void theSettingOfARestartIsNotReportedBecauseItGivesWay() {
+        ContentWorld world = new ContentWorld("clusterSettings: {" + PartialResults.SEARCH + ": true}");
+        world.content.temporary.put(PartialResults.SEARCH, TextNode.valueOf("false"));
+        world.content.temporary.put(PartialResults.MARK, TextNode.valueOf(PartialResults.SEARCH));
+        assertThat(world.settle()).hasSize(1);
+        assertThat(world.problems()).isEmpty();
     }
 
     @Test
