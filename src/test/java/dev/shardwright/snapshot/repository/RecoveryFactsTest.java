@@ -159,6 +159,17 @@ class RecoveryFactsTest {
     }
 
     @Test
+    void aStopSaysWhyTheNamedPolicyNoLongerCounts() {
+        lost.foreign("slm-2025.01.02-xyz", "slm", 0, "orders=5");
+        FakeSnapshot run = lost.run("nightly", 24, ALL, "orders=6");
+
+        assertThat(lost.choice("schedule: slm").toString())
+                .contains("spec.restoreFrom.schedule names an SLM policy", "set spec.restoreFrom.schedule: nightly")
+                .doesNotContain("To always take one schedule");
+        assertThat(lost.choice("schedule: nightly").snapshot()).isEqualTo(run.name);
+    }
+
+    @Test
     void policyCanBeNamedLikeASchedule() {
         FakeSnapshot own = lost.manual("es-before-9.5.3-1a2b3c4d5e", 0, ALL, "orders=5");
         FakeSnapshot run = lost.foreign("slm-2025.01.02-xyz", "slm", 24, "orders=6");

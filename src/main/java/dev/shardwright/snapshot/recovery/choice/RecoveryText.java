@@ -82,7 +82,22 @@ record RecoveryText(SnapshotCatalog catalog, OtherRepositories others, WantedSna
     }
 
     Stop newer(CatalogEntry backup, CatalogEntry newer) {
-        return beside(Cause.NEWER_DATA, backup, newer, "a newer snapshot has data", nameSchedule(newer));
+        String furtherWay = wanted.isOfSchedule(newer.series()) ? nameSchedule(newer) : replaceSchedule(backup, newer);
+        return beside(Cause.NEWER_DATA, backup, newer, "a newer snapshot has data", furtherWay);
+    }
+
+    /** Says why the schedule that the user has named does not decide. */
+    private String replaceSchedule(CatalogEntry backup, CatalogEntry newer) {
+        String why = backup.schedule().isEmpty()
+                ? "an SLM policy, and a later backup of a SnapshotSchedule is taken to replace it"
+                : "a schedule that no longer ran at that time";
+        return ". spec.restoreFrom.schedule names " + why
+                + newer.series()
+                        .filter(series -> newer.isComplete()
+                                && newer.mayBeOfCluster()
+                                && others.nameOf(newer).isEmpty())
+                        .map(series -> ". To take the newer backups, set spec.restoreFrom.schedule: " + series)
+                        .orElse("");
     }
 
     Stop excluded(CatalogEntry backup, CatalogEntry other) {
