@@ -114,6 +114,7 @@ public final class FakeIndex {
         copy.lacking = lacking;
         copy.failure = failure;
         copy.policyState = policyState;
+        copy.rollover = rollover;
         return copy;
     }
 

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of {@link FakeElasticsearch} about ILM and the rollover of data streams. No policy runs. */
 public interface FakeLifecycles extends IndexApi, LifecycleApi {
+    String FIRST_STEP = "first";
+
     FakeElasticsearch cluster();
 
     @Override
@@ -52,19 +55,69 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
     }
 
     @Override
+    default Reply<Outcome<Boolean>> arePoliciesRunning() {
+        return accepted(cluster().runsPolicies);
+    }
+
+    @Override
     default Reply<Outcome<Done>> moveToStep(String name, PolicyState from, Optional<String> to) {
         FakeIndex index = cluster().indices.get(name);
         if (index == null || !index.policyState.equals(Optional.of(from))) {
             return refused(400, "illegal_argument_exception", "index [" + name + "] is at another step");
         }
+        if (cluster().failingRequests.contains("_ilm/move/" + name)) {
+            return refused(400, "illegal_argument_exception", "unable to determine concrete step key");
+        }
         cluster().change("moves " + name + " to " + to.orElse("the start") + " of " + from.action());
         index.policyState = Optional.of(new PolicyState(
                 from.policy(),
                 from.action(),
-                to.orElse("first"),
+                to.orElse(FIRST_STEP),
                 Optional.of(cluster().clock.instant()),
                 from.ageFrom()));
         return accepted(new Done());
+    }
+
+    /** Like DataStream: the index becomes the oldest. */
+    @Override
+    default Reply<Outcome<Done>> addBackingIndex(String stream, String index, Optional<String> replaced) {
+        cluster().change("adds " + index + " to " + stream);
+        changeMembers(
+                stream,
+                old -> Stream.concat(Stream.of(index), old.filter(member -> !replaced.equals(Optional.of(member)))));
+        return accepted(new Done());
+    }
+
+    private void changeMembers(String name, UnaryOperator<Stream<String>> change) {
+        cluster()
+                .streams
+                .replaceAll(old -> old.name().equals(name)
+                        ? new DataStreamInfo(
+                                name,
+                                change.apply(old.indices().stream()).toList(),
+                                old.failures(),
+                                old.hidden(),
+                                old.system(),
+                                old.managed())
+                        : old);
+    }
+
+    /** Like MetadataRolloverService: an alias needs a write index, and the flag moves to the new one. */
+    private Reply<Outcome<String>> rollOverAlias(String alias) {
+        for (FakeIndex old : List.copyOf(cluster().indices.values())) {
+            if (old.aliases.getOrDefault(alias, false)) {
+                cluster().change("rolls over " + alias);
+                int number = Integer.parseInt(old.name.substring(old.name.lastIndexOf('-') + 1));
+                FakeIndex next = new FakeIndex(
+                        "%s-%06d".formatted(alias, number + 1), cluster().newId(), 1, Map.of());
+                old.aliases.put(alias, false);
+                next.aliases.put(alias, true);
+                cluster().add(next);
+                return accepted(next.name);
+            }
+        }
+        return refused(
+                400, "illegal_argument_exception", "rollover target [" + alias + "] does not point to a write index");
     }
 
     /** Like IndexLifecycleTransition: three settings go with the state. */
@@ -80,7 +133,10 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
 
     /** Like MetadataRolloverService: the new index needs a template. */
     @Override
-    default Reply<Outcome<String>> rollOverStream(String name) {
+    default Reply<Outcome<String>> rollOverTarget(String name) {
+        if (cluster().indices.values().stream().anyMatch(index -> index.aliases.containsKey(name))) {
+            return rollOverAlias(name);
+        }
         Map<String, String> template = cluster().streamTemplates.get(name);
         if (template == null) {
             return refused(
@@ -92,18 +148,7 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
         String next =
                 ".ds-%s-2026.05.01-%06d".formatted(name, 100 + cluster().indices.size());
         cluster().add(new FakeIndex(next, cluster().newId(), 1, template));
-        cluster()
-                .streams
-                .replaceAll(old -> old.name().equals(name)
-                        ? new DataStreamInfo(
-                                name,
-                                Stream.concat(old.indices().stream(), Stream.of(next))
-                                        .toList(),
-                                old.failures(),
-                                old.hidden(),
-                                old.system(),
-                                old.managed())
-                        : old);
+        changeMembers(name, old -> Stream.concat(old, Stream.of(next)));
         return accepted(next);
     }
 }

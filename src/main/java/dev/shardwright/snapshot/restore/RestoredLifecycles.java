@@ -138,7 +138,7 @@ final class RestoredLifecycles {
 
     /** Returns the new write index; empty if the rollover was refused. */
     private Optional<String> rollOver(DataStreamInfo stream) {
-        Outcome<String> next = cluster.ask(api -> api.rollOverStream(stream.name()));
+        Outcome<String> next = cluster.ask(api -> api.rollOverTarget(stream.name()));
         if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
             report.notRolledOver(stream.name(), ErrorText.of(why));
             return Optional.empty();

@@ -49,7 +49,8 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
         Map<String, String> targets = new TreeMap<>(record.targets());
         Map<String, List<Integer>> missing = new TreeMap<>(record.missing());
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
-        if (record.coverage().guessed()) {
+        // A recovery requests each index by its name too.
+        if (record.coverage().guessed() && record.recovery().isEmpty()) {
             Set<String> requested = Set.copyOf(record.names());
             record.targets().forEach((source, target) -> {
                 if (!requested.contains(source) && !members.contains(target)) {

@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.index;
 
 import co.elastic.clients.elasticsearch.indices.ForcemergeRequest;
+import co.elastic.clients.elasticsearch.indices.ModifyDataStreamRequest;
 import co.elastic.clients.elasticsearch.indices.RolloverRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -116,6 +117,29 @@ public interface HttpLifecycle extends LifecycleApi {
     }
 
     @Override
+    default Reply<Outcome<Boolean>> arePoliciesRunning() {
+        return client().ask(Request.get("/_ilm/status", LifecycleJson.Mode.class, LifecycleJson.Mode::isRunning)
+                .refusable());
+    }
+
+    @Override
+    default Reply<Outcome<Done>> addBackingIndex(String stream, String index, Optional<String> replaced) {
+        var modify = ModifyDataStreamRequest.of(request -> {
+            replaced.ifPresent(name -> request.actions(action -> action.removeBackingIndex(
+                    member -> member.dataStream(stream).index(name))));
+            return request.actions(action ->
+                    action.addBackingIndex(member -> member.dataStream(stream).index(index)));
+        });
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.confirmed(
+                                Map.of(),
+                                es -> es.indices().modifyDataStream(modify).acknowledged()),
+                        Stream.concat(Stream.of(stream, index), replaced.stream())
+                                .toArray(String[]::new));
+    }
+
+    @Override
     default Reply<Outcome<Done>> removePolicy(String index) {
         return client().askRefusable(
                         Kind.SLOW,
@@ -126,9 +150,9 @@ public interface HttpLifecycle extends LifecycleApi {
     }
 
     @Override
-    default Reply<Outcome<String>> rollOverStream(String stream) {
+    default Reply<Outcome<String>> rollOverTarget(String target) {
         var rollover =
-                RolloverRequest.of(request -> request.alias(stream).waitForActiveShards(shards -> shards.count(0)));
+                RolloverRequest.of(request -> request.alias(target).waitForActiveShards(shards -> shards.count(0)));
         return client().askRefusable(
                         Kind.SLOW,
                         Request.checked(
@@ -136,7 +160,7 @@ public interface HttpLifecycle extends LifecycleApi {
                                 rollover,
                                 LifecycleJson.RolledOver.class,
                                 LifecycleJson.RolledOver::confirmed),
-                        stream);
+                        target);
     }
 
     /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */

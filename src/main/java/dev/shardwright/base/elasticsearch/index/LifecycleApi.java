@@ -45,11 +45,17 @@ public interface LifecycleApi {
      */
     Reply<Outcome<Done>> moveToStep(String index, PolicyState from, Optional<String> to);
 
+    /** Whether ILM runs. It does not while it is stopping. */
+    Reply<Outcome<Boolean>> arePoliciesRunning();
+
+    /** Adds an index to a data stream, and takes another one out in the same step. */
+    Reply<Outcome<Done>> addBackingIndex(String stream, String index, Optional<String> replaced);
+
     /** Removes the ILM policy of an index, with its state, its rollover alias and the mark that it has rolled over. */
     Reply<Outcome<Done>> removePolicy(String index);
 
-    /** Gives a data stream a new write index from its template, and returns the name of that index. */
-    Reply<Outcome<String>> rollOverStream(String stream);
+    /** Gives a data stream or an alias a new write index from its template, and returns the name of that index. */
+    Reply<Outcome<String>> rollOverTarget(String target);
 
     /** The policies of OpenSearch's Index State Management. Indices that the server does not list are missing. */
     Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices);

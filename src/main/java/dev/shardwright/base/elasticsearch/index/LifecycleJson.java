@@ -87,6 +87,12 @@ final class LifecycleJson {
         }
     }
 
+    record Mode(String operationMode) {
+        boolean isRunning() {
+            return !operationMode.equals("STOPPED") && !operationMode.equals("STOPPING");
+        }
+    }
+
     record RolledOver(boolean rolledOver, String newIndex) {
         String confirmed() {
             require(rolledOver, "it does not confirm the rollover");

@@ -11,6 +11,9 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexPolicy;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.NewestDate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +71,30 @@ class HttpLifecycleTest extends OneDataServerTest {
     @Test
     void aRolloverMustBeConfirmed() {
         server.answers(200, LifecycleCalls.ROLLED_OVER);
-        assertThat(acceptedValue(api.rollOverStream("logs"))).isEqualTo(".ds-logs-2027.01.08-000003");
+        assertThat(acceptedValue(api.rollOverTarget("logs"))).isEqualTo(".ds-logs-2027.01.08-000003");
         server.answers(200, LifecycleCalls.ROLLED_OVER.replace("\"rolled_over\":true", "\"rolled_over\":false"));
-        assertThat(failure(api.rollOverStream("logs")).problem()).isEqualTo(FailureKind.MALFORMED);
+        assertThat(failure(api.rollOverTarget("logs")).problem()).isEqualTo(FailureKind.MALFORMED);
+    }
+
+    @Test
+    void readsTheStepsOfIlmAndTheCopiesThatItMakes() throws IOException {
+        server.answers(200, Files.readString(Path.of("src/test/resources/recorded/ilm-after-restore-8.15.1.json")));
+
+        Map<String, PolicyState> states = acceptedValue(api.policyStates(List.of("day-1")));
+
+        assertThat(states.get("day-1"))
+                .extracting(PolicyState::phase, PolicyState::action, PolicyState::step, PolicyState::result)
+                .containsExactly("warm", "shrink", "aliases", Optional.of("shrink-wm6--day-1"));
+        assertThat(states.get(".ds-cpu-2027.01.08-000001").result())
+                .contains("downsample-1h-.ds-cpu-2027.01.08-000001");
+        assertThat(states.get("old").result()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, true", "STOPPING, false", "STOPPED, false"})
+    void readsWhetherIlmRuns(String mode, boolean runs) {
+        server.answers(200, "{\"operation_mode\":\"" + mode + "\"}");
+        assertThat(acceptedValue(api.arePoliciesRunning())).isEqualTo(runs);
     }
 
     @Test

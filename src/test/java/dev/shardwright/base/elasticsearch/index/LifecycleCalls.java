@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.DataCall;
 import dev.shardwright.base.elasticsearch.SnapshotAnswers;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The calls for the index lifecycle, and responses of several servers, shortened. */
@@ -91,13 +92,19 @@ public final class LifecycleCalls {
                                 + "metadata.indices.*.ilm.creation_date ",
                         STATES),
                 slow(
+                        "another backing index",
+                        api -> api.addBackingIndex("logs", "a", Optional.of("b")),
+                        "POST /_data_stream/_modify {\"actions\":[{\"remove_backing_index\":{\"data_stream\":\"logs\",\"index\":\"b\"}},"
+                                + "{\"add_backing_index\":{\"data_stream\":\"logs\",\"index\":\"a\"}}]}",
+                        "{\"acknowledged\":true}"),
+                slow(
                         "removal of a policy",
                         api -> api.removePolicy("a"),
                         "POST /a/_ilm/remove ",
                         "{\"has_failures\":false,\"failed_indexes\":[]}"),
                 slow(
                         "rollover",
-                        api -> api.rollOverStream("logs"),
+                        api -> api.rollOverTarget("logs"),
                         "POST /logs/_rollover?wait_for_active_shards=0 ",
                         ROLLED_OVER),
                 slow("policies", api -> api.policies(List.of("a", "b")), "GET /_plugins/_ism/explain/a,b ", POLICIES),

@@ -72,6 +72,12 @@ public final class LifecycleReport {
         say("Elasticsearch says: %s", ShortText.of(why, 200));
     }
 
+    /** @param why the refusal of a change that a recovery makes for an interrupted action */
+    public void notResumed(String index, String why) {
+        say("ILM cannot finish the action that the snapshot has interrupted for %s", index);
+        say("Elasticsearch says: %s", ShortText.of(why, 200));
+    }
+
     public void aliasStands(String alias) {
         say("Alias %s does not roll over meanwhile", alias);
     }
