@@ -157,6 +157,19 @@ data:
       <PUT /_ilm/policy/past-week {policy: {phases: {hot: {actions: {rollover: {max_age: 7d}}}}}}|>
       PUT /past-traces-000001 {settings: {index.lifecycle: {name: past-week, rollover_alias: past-traces}}, aliases: {past-traces: {is_write_index: true}}}
       FILL past-traces
+  stream of the built-in template for logs:
+    percent: 70
+    module: x-pack-stack
+    requests: |
+      <PUT /_component_template/logs@custom {template: {settings: {index.refresh_interval: 7s}}}|>
+      FILL logs-past-default
+      <POST /logs-past-default/_rollover|>
+  stream of the built-in template for metrics:
+    percent: 70
+    module: x-pack-stack
+    requests: |
+      FILL metrics-past-default
+      <POST /metrics-past-default/_rollover|>
   enrich pipeline:
     requests: |
       FILL past-lookup

@@ -42,6 +42,8 @@ record Allowances(Inventory before, Set<String> announced, List<String> overridd
         return switch (key) {
             // The snapshot can have this block, although Elasticsearch removed it before the inventory was read.
             case "index.blocks.read_only_allow_delete" -> true;
+            // ILM, or the recovery, sets it when it finds that an index has rolled over.
+            case "index.lifecycle.indexing_complete" -> difference.before() == null;
             case "index.number_of_replicas" ->
                 before.about(difference.subject()).containsKey(SETTINGS + "index.auto_expand_replicas");
             default ->

@@ -2,6 +2,7 @@ package dev.shardwright.e2e.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.e2e.harness.clients.NodeClient;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,9 +35,9 @@ public final class Inventory {
         JsonNode settings = node.require("GET /_cluster/settings?flat_settings=true");
         inventory.defineAll(Subject.PERSISTENT, settings.path("persistent"));
         inventory.defineAll(Subject.TRANSIENT, settings.path("transient"));
-        node.require("GET /_ilm/policy")
-                .forEachEntry(
-                        (name, policy) -> inventory.define(new Subject("policy", name), "", policy.path("policy")));
+        if (!ElasticsearchImage.hasRealModules()) {
+            inventory.definePolicies(node.require("GET /_ilm/policy"));
+        }
         inventory.withDocuments().forEach(subject -> inventory.readDocuments(node, subject, "search"));
         return inventory;
     }
@@ -55,9 +56,15 @@ public final class Inventory {
         defineAll("legacy template", metadata.path("templates"));
         defineAll("index template", metadata.at("/index_template/index_template"));
         defineAll(Subject.COMPONENT, metadata.at("/component_template/component_template"));
+        // Elastic's ILM refuses to list its policies while the cluster is read-only.
+        definePolicies(metadata.at("/index_lifecycle/policies"));
         metadata.at("/ingest/pipeline")
                 .forEach(pipeline ->
                         define(new Subject(Subject.PIPELINE, pipeline.path("id").asText()), "", pipeline));
+    }
+
+    private void definePolicies(JsonNode byName) {
+        byName.forEachEntry((name, policy) -> define(new Subject("policy", name), "", policy.path("policy")));
     }
 
     private void readIndex(NodeClient node, Subject subject, JsonNode index) {

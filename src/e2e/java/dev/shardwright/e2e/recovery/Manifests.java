@@ -84,6 +84,9 @@ final class Manifests {
                 .withoutOwnIndices()
                 .put("/config/node.attr.rack", rack)
                 .put("/restoreFrom/repositoryRef/name", firstRepository);
+        if (RunningPolicies.arePossible()) {
+            manifest = manifest.put("/config/indices.lifecycle.poll_interval", "1s");
+        }
         if (nodes == 2) {
             ObjectNode pool = manifest.pool("node").deepCopy().put("name", "data");
             pool.putArray("roles").add("data");
@@ -118,11 +121,17 @@ final class Manifests {
     }
 
     private void applyRepository(String name, boolean readOnly) {
+        boolean isSlow = name.equals(BACKUPS) && RunningPolicies.arePossible();
         resources.apply("SnapshotRepository", name, """
                 clusterRef: {name: shop}
                 readOnly: %s
                 fs: {location: %s/%s}
-                """.formatted(readOnly, SharedFolder.PATH, name));
+                settings: {%s}
+                """.formatted(
+                        readOnly,
+                        SharedFolder.PATH,
+                        name,
+                        isSlow ? "max_snapshot_bytes_per_sec: " + RunningPolicies.SNAPSHOT_RATE : ""));
     }
 
     /** The repository to which the backups go now. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.e2e.harness.Template;
 import dev.shardwright.e2e.harness.clients.NodeClient;
 import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
+import dev.shardwright.e2e.harness.versions.RealModules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,15 @@ public final class Past {
         add(node, "data", sort -> sort.path("steady").asBoolean());
     }
 
-    /** Images with Elastic's modules lack the routes of the test plugin. */
     void add(NodeClient node, String group) {
-        add(
-                node,
-                group,
-                sort -> !ElasticsearchImage.hasRealModules()
-                        || !sort.path("requests").asText().contains(" /_test/"));
+        add(node, group, Past::suitsImage);
+    }
+
+    /** Images with Elastic's modules lack the routes of the test plugin. */
+    private static boolean suitsImage(JsonNode sort) {
+        return sort.path("requests").asText().contains(" /_test/")
+                ? !ElasticsearchImage.hasRealModules()
+                : !sort.has("module") || RealModules.include(sort.path("module").asText());
     }
 
     private void add(NodeClient node, String group, Predicate<JsonNode> isAllowed) {

@@ -34,6 +34,7 @@ final class Story {
     private final Disasters disasters;
     private final Advice advice;
     private final Aging aging;
+    private final RunningPolicies policies;
     private final BulkWrites bulks = new BulkWrites();
     private final List<String> findings = new ArrayList<>();
     private final Instant began = Instant.now();
@@ -55,6 +56,12 @@ final class Story {
         disasters = new Disasters(api);
         advice = new Advice(plot, statuses, git, this::say);
         aging = new Aging(api, past);
+        policies = new RunningPolicies(
+                new Dice(seed), !isLastRestored() || !(plot.limits() || plot.incident()), this::say);
+    }
+
+    private boolean isLastRestored() {
+        return plot.wayOut() != Plot.WayOut.EARLIER_SNAPSHOT;
     }
 
     /** Returns the findings. */
@@ -134,6 +141,7 @@ final class Story {
         }
         bulks.write(node);
         past.add(node, "data");
+        policies.create(node);
         if (plot.filters()) {
             past.add(node, "allocation");
         }
@@ -165,7 +173,10 @@ final class Story {
     }
 
     private Loss saveTwiceAndDamage(NodeClient node) {
-        Saved earlier = save(node, "earlier");
+        if (!isLastRestored()) {
+            policies.prepareSnapshot(node);
+        }
+        Saved earlier = save(node, "earlier", !isLastRestored());
         List<String> shared = disasters.dataFiles();
         bulks.write(node);
         past.add(node, "later");
@@ -175,25 +186,31 @@ final class Story {
                 .findFirst()
                 .orElseThrow();
         disasters.remove(file);
-        return new Loss(plot.wayOut() == Plot.WayOut.EARLIER_SNAPSHOT ? earlier : last, Optional.of(file));
+        return new Loss(isLastRestored() ? last : earlier, Optional.of(file));
     }
 
     private Saved saveLast(NodeClient node) {
+        if (isLastRestored()) {
+            policies.prepareSnapshot(node);
+        }
         if (plot.limits()) {
             past.add(node, "limits");
         }
         if (plot.incident()) {
             past.add(node, "incident");
         }
-        return save(node, "last");
+        return save(node, "last", isLastRestored());
     }
 
-    private Saved save(NodeClient node, String manualName) {
+    private Saved save(NodeClient node, String manualName, boolean isRestored) {
         String name = plot.backup() == Plot.Backup.MANUAL ? manualName : startRun();
         JsonNode snapshot;
         try (Repeatedly writes = Repeatedly.every("bulk writes", Duration.ofMillis(300), () -> bulks.write(node))) {
             if (plot.backup() == Plot.Backup.MANUAL) {
                 git.applySnapshot(name);
+            }
+            if (isRestored) {
+                policies.workDuringSnapshot(node);
             }
             snapshot = statuses.await("snapshots", name, "Succeeded");
             say("Snapshot " + name + " has succeeded during " + writes.times() + " bulk requests");
@@ -201,7 +218,7 @@ final class Story {
         if (plot.secondSchedule() != Plot.SecondSchedule.NONE) {
             say("Snapshot " + git.requestSecondRun() + " has succeeded");
         }
-        Inventory inventory = Inventory.read(node, past.logins(), any -> true);
+        Inventory inventory = Inventory.read(node, past.logins(), RunningPolicies::isOthers);
         String stored = snapshot.at("/status/snapshot").asText();
         Set<String> announced = hasRecoveryPoint() ? advice.followUntil(stored) : Set.of(CACHE);
         say("would not come back: " + announced);
@@ -324,7 +341,7 @@ final class Story {
                 .toList();
         Allowances allowances = new Allowances(before, saved.announced(), overridden);
         try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
-            Inventory after = Inventory.read(node, past.logins(), any -> true);
+            Inventory after = Inventory.read(node, past.logins(), RunningPolicies::isOthers);
             checkResult(saved, after);
             git.accountForEdits(before, after);
             // A login that is newer than the snapshot must be refused.
@@ -342,6 +359,7 @@ final class Story {
                 }
             }
             say("compared " + before.size() + " objects");
+            findings.addAll(policies.judge(node));
         }
     }
 
