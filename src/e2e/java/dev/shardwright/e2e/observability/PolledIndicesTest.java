@@ -53,7 +53,8 @@ class PolledIndicesTest {
             cluster.elastic()
                     .send("PUT", "/" + ClusterInUse.LOCKED + "/_settings", "{\"index.blocks.metadata\": false}");
             assertThat(withoutSettings(api))
-                    .contains(".security-7", ".geoip_databases")
+                    .contains(".security-7")
+                    .matches(names -> names.contains(".geoip_databases") == ClusterInUse.HAS_GEOIP)
                     .doesNotContain(ClusterInUse.LOCKED)
                     .allMatch(PolledIndicesTest::isSpecial);
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +116,7 @@ class RestoreCoverageTest {
     @Test
     @DisplayName("What a Restore covers: a feature whose index no request may name")
     void featureWithAReservedIndex() {
+        Assumptions.assumeTrue(ClusterInUse.HAS_GEOIP, "needs the geoip databases, which cannot be downloaded");
         snapshot("geoip", "indices: ['-*']");
 
         assertThat(restore(
