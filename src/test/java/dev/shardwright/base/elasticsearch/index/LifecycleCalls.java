@@ -37,6 +37,7 @@ public final class LifecycleCalls {
     static final String STATES = """
             {"metadata":{"cluster_uuid":"k3ozFkIASrq","indices":{"a":{"ilm":{
             "phase_definition":"{\\"policy\\":\\"month\\",\\"version\\":1,\\"modified_date_in_millis\\":1799392562050}",
+            "phase":"hot",
             "action":"complete","step":"complete","creation_date":"1799392564407","step_time":"1799392564589"}}}}}""";
 
     static final String ROLLED_OVER = """
@@ -87,9 +88,11 @@ public final class LifecycleCalls {
                         api -> api.policyStates(List.of("a")),
                         "GET /_cluster/state/version,metadata/a?ignore_unavailable=true&expand_wildcards=all"
                                 + "&master_timeout=3s&flat_settings=true&filter_path=state_uuid,metadata.cluster_uuid,"
-                                + "metadata.indices.*.ilm.phase_definition,metadata.indices.*.ilm.action,"
-                                + "metadata.indices.*.ilm.step,metadata.indices.*.ilm.step_time,"
-                                + "metadata.indices.*.ilm.creation_date ",
+                                + "metadata.indices.*.ilm.phase_definition,metadata.indices.*.ilm.phase,"
+                                + "metadata.indices.*.ilm.action,metadata.indices.*.ilm.step,"
+                                + "metadata.indices.*.ilm.failed_step,metadata.indices.*.ilm.step_time,"
+                                + "metadata.indices.*.ilm.creation_date,metadata.indices.*.ilm.shrink_index_name,"
+                                + "metadata.indices.*.ilm.rollup_index_name ",
                         STATES),
                 slow(
                         "another backing index",
