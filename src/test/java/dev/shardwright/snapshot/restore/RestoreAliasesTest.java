@@ -2,8 +2,10 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
@@ -121,6 +123,45 @@ class RestoreAliasesTest {
 
         assertThat(restore(hasResource)).doesNotContain("lias");
         assertThat(aliasesOf("items-1")).isEqualTo(Map.of("items", true, "shop", false));
+    }
+
+    @Test
+    void anEarlierWriteIndexNeverTakesTheWritesOfAnUnmarkedOne() {
+        isMarked = false;
+        restoring(Map.of("items", true, "archive", false));
+        existing("items-2", Map.of("items", false));
+
+        assertThat(restore(true)).contains("archive of items-1", "items of items-1");
+        assertThat(world.cluster.changes).noneMatch(change -> change.contains("alias"));
+    }
+
+    @Test
+    void anOverwrittenIndexKeepsItsFiltersBesideANewOne() {
+        restoring(Map.of("items", false), "conflict: Overwrite");
+        world.resource.setSpec(RestoreSpecBuilder.builder(world.resource.getSpec())
+                .indices(List.of("*"))
+                .build());
+        world.store("deleted", 1).aliases.put("own", false);
+        existing("items-1", Map.of("items", false));
+
+        assertThat(restore(true)).contains("own of deleted");
+    }
+
+    @Test
+    void aDataStreamDoesNotReplaceTheFiltersOfAnAliasOfOthers() {
+        world = new RestoreWorld(
+                new CheckedCluster() {
+                    @Override
+                    public Reply<List<AliasInfo>> aliases() {
+                        return Reply.answer(List.of(new AliasInfo("tenant", "events-2", Optional.empty())));
+                    }
+                },
+                "verification: None");
+        world.stored().streams.add(new DataStreamInfo("events-1", List.of(world.store(".ds-events-1-000001", 1).name)));
+        world.cluster.streams.add(
+                new DataStreamInfo("events-2", List.of(existing(".ds-events-2-000001", Map.of()).name)));
+
+        assertThat(restore(false)).contains("No alias of the snapshot is restored", "events-1 yourself");
     }
 
     @Test

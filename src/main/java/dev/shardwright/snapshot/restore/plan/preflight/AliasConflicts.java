@@ -71,10 +71,11 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
     }
 
     /** A warning if new indices get no aliases, and it is not known which ones they had. */
-    Optional<String> unknownLoss(AliasPlan plan) {
+    Optional<String> unknownLoss(AliasPlan plan, List<String> streams) {
         Set<String> unknown = new TreeSet<>(targets.keySet());
         unknown.removeAll(origins.keySet());
         facts.indexNames().forEach(unknown::remove);
+        unknown.addAll(streams);
         return plan.requested() || unknown.isEmpty()
                 ? Optional.empty()
                 : Optional.of("No alias of the snapshot is restored, so that the present ones stay. Add those of "

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore.plan.preflight;
 
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -42,17 +43,22 @@ final class AliasInUseRule {
     }
 
     /** Empty if the aliases of the snapshot can change none of the cluster. The indices keep their names. */
-    static Optional<AliasPlan> of(RestoreTargets chosen, List<AliasInfo> aliases, Optional<Counts> counts) {
+    static Optional<AliasPlan> of(RestoreTargets chosen, RestoreFacts facts, Optional<Counts> counts) {
+        List<AliasInfo> aliases = facts.aliases();
+        Set<String> streams = facts.streams().stream().map(DataStreamInfo::name).collect(Collectors.toSet());
+        // Elasticsearch gives an alias of data streams only the filters of the snapshot, also for its other streams.
+        boolean risksFilters =
+                !chosen.streams().isEmpty() && aliases.stream().anyMatch(alias -> streams.contains(alias.index()));
         return aliases.isEmpty() || chosen.targets().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new AliasInUseRule(chosen, aliases, counts).plan());
+                : Optional.of(new AliasInUseRule(chosen, aliases, counts).plan(risksFilters));
     }
 
-    private AliasPlan plan() {
+    private AliasPlan plan(boolean risksFilters) {
         Map<String, List<String>> joining = new TreeMap<>();
         Map<String, List<String>> harmful = new TreeMap<>();
         Map<String, List<String>> gained = new TreeMap<>();
-        boolean hasSecondWriter = false;
+        boolean takesWrites = false;
         boolean gainsOthers = !chosen.streams().isEmpty();
         for (String index : chosen.targets().keySet()) {
             gainsOthers |= stored(index).isEmpty();
@@ -65,7 +71,7 @@ final class AliasInUseRule {
                 }
                 if (!hasIt && !mayJoin(name, alias.getValue())) {
                     add(harmful, name, index);
-                    hasSecondWriter |= alias.getValue() && hasMarkedWriter(name);
+                    takesWrites |= alias.getValue();
                     continue;
                 }
                 gainsOthers |= !hasIt;
@@ -74,11 +80,9 @@ final class AliasInUseRule {
                 }
             }
         }
-        boolean keepsPresent =
-                present.entrySet().stream().allMatch(e -> stored(e.getKey()).equals(Optional.of(e.getValue())));
-        boolean isNeeded = gainsOthers || (harmful.isEmpty() && present.isEmpty());
-        // Elasticsearch refuses the whole restore for a second write index.
-        return isNeeded && keepsPresent && !hasSecondWriter
+        // An overwritten index would get the filters of the snapshot. A write index takes the writes at once, or
+        // Elasticsearch refuses the whole restore for it.
+        return (gainsOthers || harmful.isEmpty()) && present.isEmpty() && !takesWrites && !risksFilters
                 ? new AliasPlan(true, joining, harmful)
                 : new AliasPlan(false, Map.of(), gained);
     }

@@ -132,7 +132,7 @@ public final class PreflightCheck {
                     ": create several Restores with fewer indices each (spec.indices)");
         }
         Optional<AliasPlan> aliases =
-                spec.includeAliases() == null ? AliasInUseRule.of(chosen, facts.aliases(), counts) : Optional.empty();
+                spec.includeAliases() == null ? AliasInUseRule.of(chosen, facts, counts) : Optional.empty();
         RestoreSpec sent = aliases.map(AliasPlan::requested).orElse(true)
                 ? spec
                 : RestoreSpecBuilder.builder(spec).includeAliases(false).build();
@@ -161,7 +161,7 @@ public final class PreflightCheck {
         Coverage coverage = chosen.coverage().toBuilder()
                 .warnings(Stream.concat(
                                 effects.warnings(new StreamMembers(snapshot, counts), origins).stream(),
-                                aliases.flatMap(aliasConflicts::unknownLoss).stream())
+                                aliases.flatMap(plan -> aliasConflicts.unknownLoss(plan, chosen.streams())).stream())
                         .toList())
                 .aliases(aliases.orElse(null))
                 .keptSettings(effects.keptSettings())
