@@ -52,7 +52,12 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
 
     @Override
     public NewRestore request(Restore restore, RestoreRecord record) {
-        NewRestore request = RestorePolicy.super.request(restore, record).without(RestoredIndices.blocksToOmit(record));
+        // Outside of its data stream, an index would get another new name. A guessed member may be another's index.
+        boolean namesMembers = RestoreUse.isOfUser(restore)
+                && restore.getSpec().rename() == null
+                && !record.coverage().guessed();
+        NewRestore request = NewRestore.of(restore.getSpec(), namesMembers ? record.namesWithMembers() : record.names())
+                .without(RestoredIndices.blocksToOmit(record));
         return record.aliases().map(AliasPlan::requested).orElse(true) ? request : request.withoutAliases();
     }
 

@@ -17,7 +17,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * One attempt of spec.restoreFrom. Its indices and the {@link RecoveryPause} stay after a failure, for the next attempt. One that
@@ -49,11 +48,8 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
 
     @Override
     public NewRestore request(Restore restore, RestoreRecord record) {
-        // An index that ILM has replaced during the snapshot is saved, but its data stream no longer lists it.
-        List<String> names = Stream.concat(record.names().stream(), record.targets().keySet().stream())
-                .distinct()
-                .toList();
-        NewRestore all = NewRestore.of(restore.getSpec(), names).without(OF_FULL_DISK);
+        NewRestore all =
+                NewRestore.of(restore.getSpec(), record.namesWithMembers()).without(OF_FULL_DISK);
         return record.recovery()
                 .map(changes -> all.withState(false, changes.stillToRestore(restore.getSpec())))
                 .orElse(all);

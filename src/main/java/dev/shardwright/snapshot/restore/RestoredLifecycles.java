@@ -9,19 +9,21 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
-import dev.shardwright.snapshot.restore.plan.lifecycle.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
+import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -82,6 +84,7 @@ final class RestoredLifecycles {
                         .filter(record::hasMade)
                         .forEach(index -> restored.put(index.name(), index));
         Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values(), streams);
+        reportFormerMembers(streams, restored.keySet());
         // With Keep, the snapshot can have an age that an earlier Restore has held.
         for (IndexDetails index : restored.values()) {
             Optional<ManagedBy> removed =
@@ -102,6 +105,17 @@ final class RestoredLifecycles {
         }
         report.status().ifPresent(result -> at.run()
                 .write(at.restore().getStatus().toBuilder().lifecycles(result).build()));
+    }
+
+    /** Names the indices that ILM took out of their data streams while the snapshot ran. */
+    private void reportFormerMembers(List<DataStreamInfo> streams, Set<String> restored) {
+        Set<String> others = new TreeSet<>(record.targets().keySet());
+        others.retainAll(restored);
+        record.names().forEach(others::remove);
+        streams.forEach(stream -> stream.all().forEach(others::remove));
+        for (String index : others) {
+            MemberNames.stream(index, record.streams()).ifPresent(stream -> report.outsideStream(stream, index));
+        }
     }
 
     private void continueStream(

@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.StoppedException;
 import dev.shardwright.fakes.FakeIndex;
@@ -14,6 +15,7 @@ import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
+import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -473,6 +475,9 @@ final class RestoreStory extends RestoreWorld {
         if (cluster.isMade(index)) {
             Map<String, String> settings = new TreeMap<>(index.settings);
             settings.remove(FakeIndex.HISTORY);
+            if (cluster.streams.stream().anyMatch(stream -> stream.all().contains(index.name))) {
+                settings.remove(PolicyState.AGE_FROM);
+            }
             String source = index.source.orElseThrow().index();
             if (!settings.equals(originalSettings.get(source))) {
                 cluster.violations.add("index " + index.name + " has the settings " + settings);
@@ -497,8 +502,13 @@ final class RestoreStory extends RestoreWorld {
             cluster.matchesSnapshot.remove("r-" + uncomparedIndex);
             int others = (uncomparedIndex.isEmpty() ? 0 : 1) + (cluster.stored.containsKey(SYSTEM) ? 1 : 0);
             int compared = cluster.stored.size() - others;
-            if (cluster.streams.stream().anyMatch(DataStreamInfo::managed)) {
-                cluster.violations.add("the lifecycle of a restored data stream is enabled");
+            if (cluster.streams.stream()
+                    .filter(DataStreamInfo::managed)
+                    .flatMap(stream -> stream.all().stream())
+                    .map(cluster.indices::get)
+                    .anyMatch(
+                            index -> index != null && cluster.isMade(index) && !AgeHoldRule.isHeld(index.details()))) {
+                cluster.violations.add("the lifecycle of a data stream can delete a restored index");
             }
             if (cluster.matchesSnapshot.size() != compared || cluster.matchesSnapshot.containsValue(false)) {
                 cluster.violations.add("the Restore is wrongly reported as verified: " + cluster.matchesSnapshot);

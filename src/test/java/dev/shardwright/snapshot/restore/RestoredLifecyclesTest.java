@@ -111,6 +111,16 @@ class RestoredLifecyclesTest {
     }
 
     @Test
+    void anIndexThatLeftItsStreamDuringTheSnapshotComesBackAndIsNamed() {
+        RestoreWorld world = streamWithPolicy("indices: [logs]");
+        world.stored().streams.set(0, new DataStreamInfo("logs", List.of(WRITE)));
+
+        assertThat(world.endsWith("Verified"))
+                .startsWith("4 documents in 2 indices")
+                .contains("{\"add_backing_index\":{\"data_stream\":\"logs\",\"index\":\"" + OLD + "\"}}");
+    }
+
+    @Test
     void aStreamThatCannotRollOverIsNamed() {
         RestoreWorld world = streamWithPolicy();
         world.cluster.streamTemplates.clear();

@@ -37,6 +37,9 @@ public final class LeftOutAliases {
     private final List<AliasAction> removals = new ArrayList<>();
     private final List<AliasAction> all = new ArrayList<>();
 
+    /** No present index shows the filters of these, so a command that adds them could expose documents. */
+    private final List<AliasAction> unused = new ArrayList<>();
+
     public LeftOutAliases(TargetCluster cluster, RestoreRecord record, AliasPlan plan) {
         this.cluster = cluster;
         Set<String> restored = new HashSet<>(record.targetNames());
@@ -53,8 +56,8 @@ public final class LeftOutAliases {
             all.addAll(removals);
         } else {
             plan.leftOut()
-                    .forEach((alias, indices) ->
-                            indices.forEach(index -> all.add(new AliasAction.Remove(alias, index))));
+                    .forEach((alias, indices) -> indices.forEach(index ->
+                            (inUse.containsKey(alias) ? all : unused).add(new AliasAction.Remove(alias, index))));
         }
     }
 
@@ -79,6 +82,22 @@ public final class LeftOutAliases {
 
     /** What the result says about them; empty if there are none. Call it before the removals, which lose the filters. */
     public Optional<String> warning(Commands commands) {
+        Optional<String> ofUnused = unused.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Elasticsearch restores all aliases or none, so add these yourself, with their filters and write indices: "
+                                + listed(unused));
+        return Stream.of(ofUnused, ofThoseInUse(commands))
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + ". " + other);
+    }
+
+    private static String listed(List<AliasAction> aliases) {
+        return ShortList.of(
+                aliases.stream().map(one -> one.alias() + " of " + one.index()).toList(), 5);
+    }
+
+    private Optional<String> ofThoseInUse(Commands commands) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -88,11 +107,7 @@ public final class LeftOutAliases {
         shown.stream().map(AliasAction::alias).distinct().forEach(alias -> keepWriter(alias, actions));
         shown.forEach(one -> add(actions, one.alias(), one.index(), options(one).without(WRITE_INDEX)));
         return Optional.of("Aliases that are left out, because others may have the same documents or take the writes: "
-                + ShortList.of(
-                        all.stream()
-                                .map(one -> one.alias() + " of " + one.index())
-                                .toList(),
-                        5)
+                + listed(all)
                 + ". To add " + (shown.size() < all.size() ? "the first " + IN_COMMAND : "them")
                 + " for searches, which then find such documents twice"
                 + (removals.isEmpty() ? ", and without a filter that only the snapshot has: " : ": ")

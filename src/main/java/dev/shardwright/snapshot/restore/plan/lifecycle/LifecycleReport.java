@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
+import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,6 +57,17 @@ public final class LifecycleReport {
 
     public void rolledOver(String stream) {
         say("New documents of %s go to a new index, whose lifecycle goes on", stream);
+    }
+
+    public void outsideStream(String stream, String index) {
+        say("ILM took %s out of the data stream during the snapshot. Its searches find them after the command", index);
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putArray("actions")
+                .addObject()
+                .putObject("add_backing_index")
+                .put("data_stream", stream)
+                .put("index", index);
+        requests.add(commands.request("POST", "/_data_stream/_modify", body.toString()));
     }
 
     public void lacksPolicy(String policy) {

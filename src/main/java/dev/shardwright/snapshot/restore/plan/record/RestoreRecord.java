@@ -199,6 +199,16 @@ public record RestoreRecord(
         return new PackedJson("restore.json").read(map, RestoreRecord.class).known();
     }
 
+    /**
+     * The names with those of all members of the data streams. An index that ILM has replaced during the snapshot is
+     * saved, but its data stream no longer lists it.
+     */
+    public List<String> namesWithMembers() {
+        return Stream.concat(names.stream(), targets.keySet().stream())
+                .distinct()
+                .toList();
+    }
+
     public String text() {
         return PackedJson.pack(this);
     }

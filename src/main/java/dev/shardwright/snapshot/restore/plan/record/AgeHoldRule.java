@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore.plan.lifecycle;
+package dev.shardwright.snapshot.restore.plan.record;
 
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
