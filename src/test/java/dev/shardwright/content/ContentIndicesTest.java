@@ -213,6 +213,20 @@ class ContentIndicesTest {
         assertThat(world.runFor(Duration.ofSeconds(11))).hasSize(2 - writes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"IndexLifecycle, 2", "SnapshotSchedule, 2", "Migration, 0"})
+    void doesNotWaitForATestRestore(String owner, int writes) {
+        ContentWorld world = new ContentWorld(PRODUCTS + "\nroles: {r: {}}");
+        world.restores.add(Serialization.unmarshal("""
+                metadata:
+                  name: test
+                  namespace: ns
+                  ownerReferences: [{apiVersion: shardwright.dev/v1alpha1, kind: %s, name: o, uid: u, controller: true}]
+                spec: {clusterRef: {name: es}}
+                """.formatted(owner), Restore.class));
+        assertThat(world.settle()).hasSize(writes);
+    }
+
     @Test
     void waitsForAMigrationIntoTheClusterAndNotForOneOutOfIt() {
         String yaml =

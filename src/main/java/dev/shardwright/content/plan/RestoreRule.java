@@ -4,6 +4,7 @@ import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestorePurpose;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -35,6 +36,7 @@ public final class RestoreRule {
                         restores.stream()
                                 .filter(restore -> !restore.hasFinished()
                                         && !restore.getSpec().dryRun()
+                                        && !isTest(restore)
                                         && !isLeftOver(restore, isRecovered))
                                 .filter(restore -> target(restore)
                                         .map(cluster.clusterName()::equals)
@@ -55,6 +57,11 @@ public final class RestoreRule {
                                         "Migration " + migration.getMetadata().getName(),
                                         Conditions.isTrue(migration, "Stalled"))))
                 .min(Comparator.comparing(Wait::onlyIndices).thenComparing(Wait::message));
+    }
+
+    /** Drills and proofs restore under reserved names, or into a cluster of their own. */
+    private static boolean isTest(Restore restore) {
+        return restore.purpose() == RestorePurpose.PROOF || restore.purpose() == RestorePurpose.DRILL;
     }
 
     /**
