@@ -102,11 +102,21 @@ final class ContentWriter {
                 && writes.indexOf(made.getLast()) > writes.indexOf(failed.getFirst())) {
             failed = retry(failed, make);
         }
-        Set<ObjectId> inTheWay = oldObjects(plan, declared)
-                .inTheWay(deletions.stream().map(ObjectChange::id).collect(Collectors.toSet()));
-        if (!inTheWay.isEmpty() && failed.stream().allMatch(this::putBesidePredecessor)) {
-            failed = deleteAndRetry(those(deletions, change -> inTheWay.contains(change.id())), failed, make);
-            deletions = those(deletions, change -> !inTheWay.contains(change.id()));
+        OldObjectRule overlaps = oldObjects(plan, declared);
+        Set<ObjectId> inTheWay =
+                overlaps.inTheWay(deletions.stream().map(ObjectChange::id).collect(Collectors.toSet()));
+        if (!inTheWay.isEmpty()) {
+            Set<ObjectId> refused = failed.stream()
+                    .filter(change -> !putBesidePredecessor(change))
+                    .map(ObjectChange::id)
+                    .collect(Collectors.toSet());
+            Set<ObjectId> replaced = refused.isEmpty() ? inTheWay : overlaps.replacedDespite(refused);
+            // Another try of a refused one would report the overlap in place of its mistake.
+            failed = those(failed, change -> !refused.contains(change.id()));
+            those(failed, change -> !replaced.containsAll(overlaps.predecessors(change.id())))
+                    .forEach(this::takeBack);
+            failed = deleteAndRetry(those(deletions, change -> replaced.contains(change.id())), failed, make);
+            deletions = those(deletions, change -> !replaced.contains(change.id()));
         }
         OldObjectRule rule = oldObjects(plan, declared);
         deletions.forEach(change -> rule.hold(change.id()).ifPresent(why -> failures.put(change.id(), why)));
@@ -158,6 +168,20 @@ final class ContentWriter {
             }
         }
         return false;
+    }
+
+    /** Deletes a template that was just created beside a predecessor that must stay. */
+    private void takeBack(ObjectChange change) {
+        ObjectId id = change.id();
+        if (change.action() == ObjectChange.Action.Create && provisional.contains(id)) {
+            Optional<String> refusal = ask(api -> TargetCluster.logDeletion(
+                    id.toString(),
+                    "it was written provisionally, and its predecessor must stay",
+                    api.deleteObject(id.section().kind().orElseThrow(), id.name())));
+            if (refusal.isEmpty()) {
+                provisional.remove(id);
+            }
+        }
     }
 
     /** Returns the changes that have failed. */

@@ -109,6 +109,29 @@ class ContentRenamesTest {
         assertThat(world.state()).startsWith("Ready=True");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void correctRenameIsFinishedBesideAWrongOne(String correct, String wrong) {
+        String spec = "indexTemplates: {a1: {index_patterns: [a]}, b1: {index_patterns: [b]}}";
+        ContentWorld world = applied(spec);
+        world.edit(DELETE + spec.replace('1', '2').replace(wrong + "]", wrong + "], template: {mappings: nope}"))
+                .settle();
+        assertThat(world.content.of(ContentKind.IndexTemplate)).containsOnlyKeys(correct + "2", wrong + "1");
+        assertThat(priorityOf(correct + "2", world)).isZero();
+        assertThat(world.state())
+                .contains("ObjectRefused: indexTemplates/" + wrong + "2")
+                .doesNotContain("priority");
+        assertThat(world.runFor(Duration.ofHours(1))).isEmpty();
+    }
+
+    @Test
+    void templateIsNotSplitWhileOnePartIsRefused() {
+        ContentWorld world = applied("indexTemplates: {old: {index_patterns: [a, b]}, other: {index_patterns: [c]}}");
+        world.edit(DELETE + "indexTemplates: {a: {index_patterns: [a, c]}, b: {index_patterns: [b], template: nope}}")
+                .settle();
+        assertThat(world.content.of(ContentKind.IndexTemplate)).containsOnlyKeys("old", "other");
+    }
+
     @Test
     void templateThatAlsoOverlapsOneThatStaysReplacesNothing() {
         ContentWorld world = applied(OLD);

@@ -5,6 +5,8 @@ import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Section;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +55,34 @@ public record OldObjectRule(List<ObjectFinding> problems) {
         return named.stream().allMatch(templates -> !templates.isEmpty() && removed.containsAll(templates))
                 ? Set.copyOf(named.stream().flatMap(List::stream).toList())
                 : Set.of();
+    }
+
+    /** The templates that a declared one overlaps. */
+    public List<ObjectId> predecessors(ObjectId successor) {
+        return problems.stream()
+                .filter(problem -> problem.id().equals(successor) && isOverlap(problem))
+                .flatMap(problem -> namedTemplates(problem).stream())
+                .toList();
+    }
+
+    /**
+     * The old index templates that may go although these successors are refused. One stays if any of its successors is
+     * refused, or overlaps another one that stays.
+     */
+    public Set<ObjectId> replacedDespite(Set<ObjectId> refused) {
+        Set<ObjectId> staying = new HashSet<>();
+        refused.forEach(successor -> staying.addAll(predecessors(successor)));
+        List<List<ObjectId>> all =
+                problems.stream().map(problem -> predecessors(problem.id())).toList();
+        int before;
+        do {
+            before = staying.size();
+            all.stream().filter(old -> !Collections.disjoint(old, staying)).forEach(staying::addAll);
+        } while (staying.size() > before);
+        return Set.copyOf(all.stream()
+                .flatMap(List::stream)
+                .filter(old -> !staying.contains(old))
+                .toList());
     }
 
     /** Whether another template has the same patterns and priority. Elasticsearch then has not checked the body. */
