@@ -2045,8 +2045,9 @@ spec:
                       maxLength: 253
                       type: string
                     schedule:
-                      description: The SnapshotSchedule that saves the same part of
-                        the cluster. Absent if the snapshot has the whole cluster.
+                      description: "The SnapshotSchedule that saves the same part\
+                        \ of the cluster, or several that do so together. Absent if\
+                        \ the snapshot has the whole cluster."
                       type: string
                     since:
                       description: When the snapshot became the next step of the upgrade

@@ -29,7 +29,7 @@ public record UpgradeSnapshotStatus(
         String repository,
 
         @JsonPropertyDescription(
-                "The SnapshotSchedule that saves the same part of the cluster. Absent if the snapshot has the whole cluster.")
+                "The SnapshotSchedule that saves the same part of the cluster, or several that do so together. Absent if the snapshot has the whole cluster.")
         String schedule,
 
         @Size(max = 300) @JsonPropertyDescription("The name of the snapshot in the repository.")

@@ -2,6 +2,7 @@ package dev.shardwright.base.elasticsearch.selection;
 
 import dev.shardwright.base.elasticsearch.Wildcards;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +54,32 @@ public record Expressions(List<String> list) {
      */
     public boolean selectsEarlier(List<String> earlier, List<String> present, boolean hidden) {
         return earlier.stream().anyMatch(known -> selects(known, present, hidden || known.startsWith(".")));
+    }
+
+    /** The list of a snapshot, with {@code *} for an empty one. */
+    public List<String> entries() {
+        return list.isEmpty() ? List.of("*") : list;
+    }
+
+    /** Whether a snapshot with this list has each name that one with the other list has. In doubt, it has not. */
+    public boolean covers(Expressions other) {
+        List<String> theirs = other.entries();
+        return IntStream.range(0, theirs.size())
+                .allMatch(at -> theirs.get(at).startsWith("-")
+                        || covers(theirs.get(at), theirs.subList(at + 1, theirs.size())));
+    }
+
+    /** @param later the entries after that one. What they exclude is not needed */
+    private boolean covers(String entry, List<String> later) {
+        boolean in = false;
+        for (String own : entries()) {
+            if (!own.startsWith("-")) {
+                in = in || own.equals("*") || matches(own, entry, entry.startsWith("."));
+            } else if (Wildcards.inBoth(own.substring(1), entry, "x").isPresent()) {
+                in = in && later.stream().anyMatch(out -> out.startsWith("-") && Wildcards.match(out, own));
+            }
+        }
+        return in;
     }
 
     /** The names without patterns and exclusions. They should exist. */

@@ -51,7 +51,7 @@ public final class UpdateNotes {
             return none + "no writable SnapshotRepository of this cluster was found";
         }
         if (choice instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
-            return none + UpgradeSnapshots.whyNotAllowed(writable);
+            return none + snapshots.whyNotAllowed(writable);
         }
         if (earlier.stream().allMatch(repository -> repository.getSpec().readOnly())) {
             return "the cluster has no writable SnapshotRepository yet. If the new one needs keys, a certificate authority"

@@ -32,12 +32,15 @@ record SnapshotObstacle(String message, boolean lasts) {
 
     /** The result is empty only if the choice is a repository. */
     static Optional<SnapshotObstacle> of(
-            PlanContext s, UpgradeSnapshotRule choice, List<SnapshotRepository> repositories) {
+            PlanContext s,
+            UpgradeSnapshots snapshots,
+            UpgradeSnapshotRule choice,
+            List<SnapshotRepository> repositories) {
         if (choice instanceof UpgradeSnapshotRule.NoRepository) {
             return obstacle("the cluster has no writable SnapshotRepository", true);
         }
         if (choice instanceof UpgradeSnapshotRule.NotAllowed(List<String> writable)) {
-            return obstacle(UpgradeSnapshots.whyNotAllowed(writable), true);
+            return obstacle(snapshots.whyNotAllowed(writable), true);
         }
         return ofCluster(s).or(() -> ofRepositories(s, choice, repositories));
     }

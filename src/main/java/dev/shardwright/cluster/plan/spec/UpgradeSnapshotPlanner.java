@@ -162,7 +162,7 @@ public final class UpgradeSnapshotPlanner {
                 .filter(repository ->
                         repository.getMetadata().getName().equals(UpgradeSnapshots.repositoryOf(snapshot)))
                 .toList();
-        return SnapshotObstacle.of(s, UpgradeSnapshotRule.place(its, its), its);
+        return SnapshotObstacle.of(s, snapshots, UpgradeSnapshotRule.place(its, its), its);
     }
 
     /** Each ready repository gets an attempt before the snapshot counts as impossible. */
@@ -184,7 +184,7 @@ public final class UpgradeSnapshotPlanner {
 
     private UpgradeHold start(Instant due) {
         UpgradeSnapshotRule choice = snapshots.choice(s.cluster(), attempts);
-        Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, choice, snapshots.allowed(s.cluster()));
+        Optional<SnapshotObstacle> obstacle = SnapshotObstacle.of(s, snapshots, choice, snapshots.allowed(s.cluster()));
         // By default, an obstacle counts only at the turn of the snapshot, because it can end until then.
         if (obstacle.filter(SnapshotObstacle::lasts).isPresent()
                 && (isNextStep()

@@ -52,13 +52,15 @@ public record UpgradeSnapshots(
                         .toList();
     }
 
-    /** The SnapshotSchedule whose selection the snapshot has; empty if it has the whole cluster. */
+    /** The SnapshotSchedules whose selection the snapshot has; empty if it has the whole cluster. */
     public Optional<String> schedule(ElasticCluster cluster) {
         return selections(cluster).stream().findFirst().map(ScheduledSelection::schedule);
     }
 
     private List<ScheduledSelection> selections(ElasticCluster cluster) {
-        return forWholeCluster(cluster).isEmpty() ? ScheduledSelection.widest(schedules, writable()) : List.of();
+        return forWholeCluster(cluster).isEmpty()
+                ? ScheduledSelection.covering(ScheduledSelection.active(schedules, writable()))
+                : List.of();
     }
 
     private List<SnapshotRepository> forWholeCluster(ElasticCluster cluster) {
@@ -99,10 +101,14 @@ public record UpgradeSnapshots(
     }
 
     /** Why a cluster with these writable repositories gets no snapshot, and the edit that changes it. */
-    public static String whyNotAllowed(List<String> writable) {
-        return "no active SnapshotSchedule writes to "
-                + ShortList.of(writable, 5)
-                + ", so it is not known what may be saved there. Add or resume one. Or, if those who can read the"
+    public String whyNotAllowed(List<String> writable) {
+        List<ScheduledSelection> active = ScheduledSelection.active(schedules, writable());
+        String why = active.isEmpty()
+                ? "no active SnapshotSchedule writes to " + ShortList.of(writable, 5)
+                        + ", so it is not known what may be saved there. Add or resume one"
+                : "the SnapshotSchedules " + ScheduledSelection.names(active)
+                        + " save different parts, which do not fit into one snapshot. Let one of them save all that the others save";
+        return why + ". Or, if those who can read the"
                 + " repository may see all documents and password hashes, set spec.restoreFrom: {repositoryRef: {name: "
                 + (writable.size() == 1 ? writable.getFirst() : "<its name>") + "}}";
     }

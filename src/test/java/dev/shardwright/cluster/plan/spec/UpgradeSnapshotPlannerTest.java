@@ -170,6 +170,43 @@ class UpgradeSnapshotPlannerTest {
         assertThat(repositoriesOfAttempts()).containsExactly("backups");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            indices: [audit-2024]        | indices: ['orders*', 'users*']  | indices: [audit-2024, 'orders*', 'users*']
+            indices: [orders-1]          | indices: ['orders*']            | indices: ['orders*']
+            indices: ['logs-*']          | indices: ['*', '-logs-*']       | indices: ['*', '-logs-*', 'logs-*']
+            indices: ['*', '-a*', '-b*'] | indices: ['*', '-a*']           | indices: ['*', '-a*']
+            indices: ['.a-1']            | indices: ['*-1']                | indices: ['.a-1', '*-1']
+            indices: [a]                 | includeGlobalState: false       | indices: [a, '*']
+            featureStates: [kibana]      | featureStates: [security]       | indices: ['*'], featureStates: [kibana, security]
+            """)
+    void snapshotHasWhatEachScheduleSaves(String first, String second, String expected) {
+        schedules = List.of(schedule("backups", first), schedule("backups", second));
+        schedules.getFirst().getMetadata().setName("archive");
+        settle(upgrade());
+        assertThat(snapshots)
+                .extracting(Snapshot::getSpec)
+                .containsExactly(
+                        schedule("backups", expected).getSpec().template().spec());
+        end(snapshots.getLast(), "Completed", NOW);
+        assertThat(settle(upgrade()).upgrade().holds()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            spare   | indices: [audit-2024] | indices: ['orders*']
+            spare   | indices: [logs-1]     | indices: ['*', '-logs-*']
+            backups | indices: ['*', '-a*'] | indices: ['*', '-b*']
+            """)
+    void upgradeWaitsIfNoSnapshotCanHaveWhatEachScheduleSaves(String repository, String first, String second) {
+        repositories = List.of(repository("backups", READY), repository("spare", READY));
+        schedules = List.of(schedule(repository, first), schedule("backups", second));
+        schedules.getFirst().getMetadata().setName("archive");
+        assertImpossible(upgrade(), "archive, nightly");
+        assertThat(status.message()).contains("spec.restoreFrom");
+        assertThat(snapshots).isEmpty();
+    }
+
     @Test
     void scheduleWithTheSameSelectionGetsTheNextAttempt() {
         repositories = List.of(repository("backups", READY), repository("spare", READY));
