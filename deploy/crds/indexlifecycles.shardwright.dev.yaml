@@ -238,8 +238,8 @@ spec:
                       description: "Whether each index is first restored from the\
                         \ snapshot under another name, and its documents are counted.\
                         \ This needs disk space for one copy of its primary shards.\
-                        \ Not set: yes, if the cluster has room for the copy. true:\
-                        \ without room, the index is kept. false: never."
+                        \ Not set: yes, if each node that can get the copy has room\
+                        \ for it. true: without room, the index is kept. false: never."
                       type: boolean
                     scheduleName:
                       description: Name of a SnapshotSchedule in this namespace that
@@ -408,8 +408,9 @@ spec:
                         type: string
                       readBack:
                         description: "true: a test restore has read it from that Snapshot.\
-                          \ false: it was not read, because the cluster had no room\
-                          \ for the copy. Absent if no test restore was tried."
+                          \ false: it was not read, because at least one node lacked\
+                          \ room for the copy, or the shard limit was reached. Absent\
+                          \ if no test restore was tried."
                         type: boolean
                       snapshot:
                         description: The Snapshot that has these documents. Absent

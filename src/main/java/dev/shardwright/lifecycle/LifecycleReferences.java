@@ -66,7 +66,7 @@ final class LifecycleReferences implements WorkflowReconciler.RelatedObjects {
         String documents = index.documents() == null ? "" : " with " + index.documents() + " documents";
         String snapshot = index.snapshot() == null ? "" : ", which are in Snapshot " + index.snapshot();
         String unread = Boolean.FALSE.equals(index.readBack())
-                ? ". It was not read back from there, because the cluster had no room for the copy"
+                ? ". It was not read back from there, because at least one node lacked room for the copy, or the shard limit was reached"
                 : "";
         kubernetes.writeEventOnce(
                 lifecycle,

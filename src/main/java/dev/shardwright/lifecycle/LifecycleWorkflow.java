@@ -78,6 +78,9 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     /** The action in the status while an index is compared with its snapshot. */
     private static final String COMPARE = "Compare";
 
+    private static final String WITHOUT_PROOF =
+            ". To delete indices that may not be restorable, set spec.requireSnapshot.proof: false";
+
     /** With these reasons, only this change is not possible. */
     private static final Set<Reason> OF_ONE_CHANGE =
             Set.of(ConnectionReason.Refused, ConnectionReason.UnexpectedAnswer);
@@ -125,14 +128,35 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
         Instant start = run.now();
         failures.values().removeIf(failure -> !start.isBefore(failure.until()));
         Optional<IndexStep> merge = current(Action.Optimize).filter(this::isMerging);
-        proof = references.api().read(ProofRule.identity(run.resource())).map(ProofRule::new);
+        // A Restore that cannot be deleted must not hold a lifecycle that needs no proof.
+        proof = references
+                .api()
+                .read(ProofRule.identity(run.resource()))
+                .map(ProofRule::new)
+                .filter(found -> demandsProof() || !found.restore().isMarkedForDeletion() || !found.isStalled());
         LifecyclePlan plan = plan(parsed);
         Optional<LifecycleStep> proven = proof.flatMap(
                 found -> plan.steps().stream().filter(found::isFor).findFirst());
-        if (proof.isPresent() && !isUsable(proof.get(), proven, plan)) {
+        Optional<ProofRule> stalled = proof.filter(ProofRule::isStalled)
+                .filter(found -> found.restore().isMarkedForDeletion() || isNeeded(found, proven));
+        if (stalled.isPresent()) {
+            String why = "no index can be read back, because the proof is stalled. "
+                    + stalled.get().describe() + WITHOUT_PROOF;
+            proceed(plan.withoutDeletions(why), Optional.empty(), merge, parsed, start);
+        } else if (proof.isEmpty() || isUsable(proof.get(), proven, plan)) {
+            proceed(plan, proven, merge, parsed, start);
+        } else {
             run.repeatAfter(PROVING);
-            return;
         }
+    }
+
+    /** Makes the next change, or reports what it waits for. */
+    private void proceed(
+            LifecyclePlan plan,
+            Optional<LifecycleStep> proven,
+            Optional<IndexStep> merge,
+            ParsedSpec parsed,
+            Instant start) {
         if (merge.isPresent()) {
             run.write(report().starting(plan, merge.get()));
             run.repeatAfter(MERGING);
@@ -162,10 +186,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     /** Whether a proof allows its deletion, and is still needed. One that has failed, or is not needed, is deleted. */
     private boolean isUsable(ProofRule found, Optional<LifecycleStep> deletion, LifecyclePlan plan) {
         Restore restore = found.restore();
-        boolean isNeeded = deletion.isPresent()
-                && demandsProof()
-                && !run.resource().getSpec().dryRun()
-                && !found.hasExpired(run.now());
+        boolean isNeeded = isNeeded(found, deletion);
         if (restore.isMarkedForDeletion() || (isNeeded && !restore.hasFinished())) {
             run.write(report().planned(
                             plan, Optional.of("a copy is restored and counted first, see " + found.describe())));
@@ -178,12 +199,18 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
             failed(
                     deletion.get(),
                     LifecycleReason.NotInSnapshot,
-                    "the proof has failed, and is repeated within an hour. " + found.describe()
-                            + ". To delete indices that may not be restorable, set spec.requireSnapshot.proof: false",
+                    "the proof has failed, and is repeated within an hour. " + found.describe() + WITHOUT_PROOF,
                     LATEST);
         }
         references.api().delete(restore, isNeeded ? "the proof has failed" : "the proof is no longer needed");
         return false;
+    }
+
+    private boolean isNeeded(ProofRule found, Optional<LifecycleStep> deletion) {
+        return deletion.isPresent()
+                && demandsProof()
+                && !run.resource().getSpec().dryRun()
+                && !found.hasExpired(run.now());
     }
 
     private boolean lacksProof(LifecycleStep deletion) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
@@ -39,7 +40,7 @@ class ReadBeforeDeletionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RestoreFailed", "ReadFailed", "CountMismatch", "AllocationDisabled"})
+    @EnumSource(names = {"RestoreFailed", "ReadFailed", "CountMismatch", "AllocationDisabled", "SizeUnknown"})
     void indexStaysUntilItsTestRestorePasses(SnapshotReason failure) {
         LifecycleWorld world = world("null", failure);
         world.runFor(A_WHILE);
@@ -71,6 +72,58 @@ class ReadBeforeDeletionTest {
         LifecycleWorld world = world(proof, result);
         world.runFor(A_WHILE);
         assertThat(world.cluster.indices).hasSize(left);
+    }
+
+    /** The Restore waits for a right that the user of the operator lacks. */
+    private static LifecycleWorld withWaitingTestRestore(String condition) {
+        LifecycleWorld world = world("null", SnapshotReason.Verified);
+        world.add("app-2026.02.01", 5);
+        world.kubernetes.onCreate = created -> {
+            Restore restore = (Restore) created;
+            restore.setStatus(Serialization.unmarshal("""
+                    conditions:
+                      - {type: Succeeded, status: Unknown, reason: Unauthorized, message: may not restore}
+                      - {type: %s, status: 'True', reason: Unauthorized, message: may not restore}
+                    """.formatted(condition), RestoreStatus.class));
+            world.kubernetes.addNew(restore);
+        };
+        world.runFor(A_WHILE);
+        return world;
+    }
+
+    @Test
+    void stalledTestRestoreIsReportedAndStopsOnlyDeletions() {
+        LifecycleWorld world = withWaitingTestRestore("Stalled");
+        assertThat(world.ready())
+                .startsWith("False DeletionBlocked")
+                .contains(OLD, "may not restore", "requireSnapshot.proof: false");
+        assertThat(world.cluster.indices.get(OLD).open).isTrue();
+        assertThat(world.cluster.indices.get("app-2026.02.01").open).isFalse();
+
+        world.edit(LifecycleWorld.ALL_RULES.replace("nightly", "nightly, proof: false"));
+        world.runFor(A_WHILE);
+        assertThat(world.cluster.indices).doesNotContainKey(OLD);
+        assertThat(world.ready()).startsWith("True");
+    }
+
+    @Test
+    void falseAlsoHelpsIfTheStalledTestRestoreCannotBeDeleted() {
+        LifecycleWorld world = withWaitingTestRestore("Stalled");
+        world.kubernetes.all(Restore.class).forEach(restore -> restore.getMetadata()
+                .setDeletionTimestamp("2026-05-01T12:00:00Z"));
+        world.runFor(A_WHILE);
+        assertThat(world.ready()).startsWith("False DeletionBlocked");
+
+        world.edit(LifecycleWorld.ALL_RULES.replace("nightly", "nightly, proof: false"));
+        world.runFor(A_WHILE);
+        assertThat(world.status().deleted()).extracting(DeletedIndex::readBack).containsExactly((Boolean) null);
+    }
+
+    @Test
+    void slowTestRestoreIsNoProblem() {
+        LifecycleWorld world = withWaitingTestRestore("Reconciling");
+        assertThat(world.ready()).startsWith("True");
+        assertThat(world.cluster.indices).containsKey(OLD);
     }
 
     @Test

@@ -18,6 +18,6 @@ public record DeletedIndex(
         String snapshot,
 
         @JsonPropertyDescription(
-                "true: a test restore has read it from that Snapshot. false: it was not read, because the cluster had no"
-                        + " room for the copy. Absent if no test restore was tried.")
+                "true: a test restore has read it from that Snapshot. false: it was not read, because at least one node"
+                        + " lacked room for the copy, or the shard limit was reached. Absent if no test restore was tried.")
         Boolean readBack) {}

@@ -38,7 +38,7 @@ public enum LifecycleReason implements ExplainedReason {
     DeletionBlocked(
             AtOnce,
             "False",
-            "indices are old enough to be deleted, and are in no snapshot. They are not deleted",
+            "indices are old enough to be deleted, and are in no snapshot, or could not be read back from it. They are not deleted",
             "see `status.kept`. If the next snapshot will not have them, correct the SnapshotSchedule, or its name in `requireSnapshot`"),
     SearchesFail(
             AtOnce,

@@ -21,8 +21,8 @@ public record RequiredSnapshot(
         @Reported
         @JsonPropertyDescription(
                 "Whether each index is first restored from the snapshot under another name, and its documents are"
-                        + " counted. This needs disk space for one copy of its primary shards. Not set: yes, if the cluster"
-                        + " has room for the copy. true: without room, the index is kept. false: never.")
+                        + " counted. This needs disk space for one copy of its primary shards. Not set: yes, if each node"
+                        + " that can get the copy has room for it. true: without room, the index is kept. false: never.")
         Boolean proof) {
 
     /** Whether a test restore is tried before each deletion. */

@@ -751,6 +751,12 @@ public enum SnapshotReason implements Reason {
             "False",
             "the data nodes do not have enough disk space",
             "enlarge the volumes, add nodes, or restore fewer indices"),
+    SizeUnknown(
+            AtOnce,
+            Restore,
+            "False",
+            "the snapshot does not tell the size of the indices, so the copy of a drill or a proof could fill a disk",
+            "for a drill, use `throwAwayCluster`. For an IndexLifecycle, `requireSnapshot.proof: false` deletes indices without reading them back"),
     TooManyShards(AtOnce, Restore, "False", "the shard limit would be exceeded", "add nodes, or restore fewer indices"),
     AllocationDisabled(
             AtOnce,

@@ -62,6 +62,21 @@ public record LifecyclePlan(
                 facts);
     }
 
+    /** The plan in which each index that is due for deletion from its snapshot is kept instead. */
+    public LifecyclePlan withoutDeletions(String why) {
+        List<LifecycleStep> others = new ArrayList<>();
+        List<KeptIndex> all = new ArrayList<>();
+        for (LifecycleStep step : steps) {
+            if (step.requiredSnapshot().isPresent()) {
+                all.add(new KeptIndex(step.index().name(), LifecycleReason.NotInSnapshot.name(), why));
+            } else {
+                others.add(step);
+            }
+        }
+        all.addAll(kept);
+        return new LifecyclePlan(List.copyOf(others), List.copyOf(all), ageless, facts);
+    }
+
     /** The kept indices that cannot be read. */
     public List<KeptIndex> unreadable() {
         return facts.unreadable();

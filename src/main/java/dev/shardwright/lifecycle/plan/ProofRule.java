@@ -93,7 +93,7 @@ public record ProofRule(Restore restore) {
     }
 
     /**
-     * Whether the index of a deletion may go: it was read back, or by default also if the cluster has no room for its copy.
+     * Whether the index of a deletion may go: it was read back, or by default also if a node lacks room for its copy.
      * A full cluster that stopped deleting would soon refuse new documents. But after a failed read, only a read counts.
      */
     public boolean allows(LifecycleStep deletion, RequiredSnapshot required) {
@@ -120,6 +120,17 @@ public record ProofRule(Restore restore) {
                 && result().filter(SnapshotReason.Verified::isOf).isPresent();
     }
 
+    /** Whether the Restore needs a person before it can end, or be deleted. One that has failed is Stalled too. */
+    public boolean isStalled() {
+        return stall().isPresent();
+    }
+
+    private Optional<Condition> stall() {
+        return Conditions.find(restore, "Stalled")
+                .filter(stalled -> stalled.getStatus().equals("True"))
+                .filter(stalled -> !restore.hasFinished() || SnapshotReason.DeletionPending.isOf(stalled));
+    }
+
     public boolean hasExpired(Instant now) {
         return restore.hasFinished()
                 && Timestamps.parse(restore.getStatus().finishedAt())
@@ -129,7 +140,7 @@ public record ProofRule(Restore restore) {
 
     public String describe() {
         return Names.withKind(restore) + ": "
-                + result().map(Condition::getMessage).orElse("it has not started yet");
+                + stall().or(this::result).map(Condition::getMessage).orElse("it has not started yet");
     }
 
     private Optional<Condition> result() {

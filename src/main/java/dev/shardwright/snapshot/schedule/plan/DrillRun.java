@@ -157,6 +157,7 @@ public record DrillRun(Restore restore, Instant due) {
                 && succeeded()
                         .filter(result -> Stream.of(
                                         SnapshotReason.DiskTooSmall,
+                                        SnapshotReason.SizeUnknown,
                                         SnapshotReason.TooManyShards,
                                         SnapshotReason.AllocationDisabled)
                                 .anyMatch(reason -> reason.isOf(result)))

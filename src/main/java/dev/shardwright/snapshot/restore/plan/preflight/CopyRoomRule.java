@@ -32,7 +32,10 @@ public final class CopyRoomRule {
             return Optional.empty(); // the notes of the Restore say that the service hides its disks
         }
         if (!sizes.keySet().containsAll(indices)) {
-            return tooSmall("the size of the indices is not known, so their copy could fill a disk");
+            return Optional.of(
+                    new Obstacle(
+                            SnapshotReason.SizeUnknown,
+                            "the size of the indices is not known, so their copy could fill a disk. A drill can use throwAwayCluster"));
         }
         ClusterCapacity capacity = facts.capacity().get();
         Map<NodeDisk, Load> loads = new LinkedHashMap<>();

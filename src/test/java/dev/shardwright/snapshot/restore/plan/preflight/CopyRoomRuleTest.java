@@ -72,7 +72,8 @@ class CopyRoomRuleTest {
     }
 
     @Test
-    void unknownSizeDoesNotFit() {
-        assertThat(obstacle(Map.of(), 1, 9000, 9000)).isPresent();
+    void unknownSizeIsAnObstacleButNoLackOfRoom() {
+        assertThat(obstacle(Map.of(), 1, 9000, 9000).orElseThrow().reason().name())
+                .isEqualTo("SizeUnknown");
     }
 }
