@@ -280,9 +280,12 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
                 if (!record.keptBlocks(index.name()).isEmpty()) {
-                    new RestoredIndices(at.cluster()).unblock(index);
+                    unblock(index);
                 }
                 Outcome<Done> outcome = at.cluster().ask(api -> api.close(index.name()));
+                if (outcome instanceof Outcome.Refused<Done>) {
+                    new RestoredIndices(at.cluster()).blockAgain(record, List.of(index.name()));
+                }
                 if (outcome instanceof Outcome.Refused<Done>(var why)
                         && !TemporaryRefusalRule.isTemporary(why)
                         && record.dispensable().containsKey(index.name())) {
@@ -296,6 +299,22 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * A running snapshot keeps an index from being closed. The blocks stay until it has ended, because each try would let
+     * in writes that the restore then overwrites.
+     */
+    private void unblock(IndexDetails index) {
+        if (!RestoredIndices.blocks(index).isEmpty()
+                && at.cluster().ask(DataApi::indicesInRunningSnapshots)
+                        instanceof Outcome.Accepted<Set<String>>(var busy)
+                && busy.contains(index.name())) {
+            throw new WaitingException(
+                    ConnectionReason.Refused,
+                    "index " + index.name() + " is in a running snapshot, and keeps its block until that has ended");
+        }
+        new RestoredIndices(at.cluster()).unblock(index);
     }
 
     private void requireStarted(Outcome<Done> outcome) {

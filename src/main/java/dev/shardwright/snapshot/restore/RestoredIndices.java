@@ -55,7 +55,11 @@ record RestoredIndices(TargetCluster cluster) {
 
     /** Gives the indices that were not overwritten after all their blocks back. */
     void blockAgain(RestoreRecord record) {
-        List<String> names = record.closing().stream()
+        blockAgain(record, record.closing());
+    }
+
+    void blockAgain(RestoreRecord record, List<String> indices) {
+        List<String> names = indices.stream()
                 .filter(name -> !record.keptBlocks(name).isEmpty())
                 .toList();
         for (IndexDetails index : names.isEmpty() ? List.<IndexDetails>of() : read(names)) {

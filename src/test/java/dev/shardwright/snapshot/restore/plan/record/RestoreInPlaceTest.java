@@ -3,6 +3,8 @@ package dev.shardwright.snapshot.restore.plan.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.base.elasticsearch.answer.Done;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
@@ -17,6 +19,7 @@ import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +37,9 @@ class RestoreInPlaceTest {
     private static final String POLICY = "index.lifecycle.name";
 
     private RestoreWorld world;
+    private Set<String> listedInSnapshots = Set.of();
+    private boolean refusesToClose;
+    private int refusedCloses;
     private ClusterCapacity capacity = RestoreFixtures.clusterCapacity(1L << 40, 100, "all");
 
     /** The cluster has all indices of the snapshot, each with a newer document. */
@@ -42,6 +48,20 @@ class RestoreInPlaceTest {
             @Override
             public Reply<ClusterCapacity> capacity() {
                 return Reply.answer(capacity);
+            }
+
+            @Override
+            public Reply<Outcome<Set<String>>> indicesInRunningSnapshots() {
+                return Reply.answer(new Outcome.Accepted<>(listedInSnapshots));
+            }
+
+            @Override
+            public Reply<Outcome<Done>> close(String name) {
+                if (refusesToClose) {
+                    refusedCloses++;
+                    return refused(400, "snapshot_in_progress_exception", "Cannot close indices");
+                }
+                return super.close(name);
             }
         };
         world = new RestoreWorld(
@@ -82,6 +102,27 @@ class RestoreInPlaceTest {
                 .containsEntry(block, "true")
                 .containsEntry("index.number_of_replicas", "1");
         assertThat(index(OLD).settings).doesNotContainKey(block);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read_only,true", "read_only,false", "metadata,true", "read,false"})
+    void anIndexKeepsItsBlockWhileASnapshotKeepsItOpen(String name, boolean isListed) {
+        String block = "index.blocks." + name;
+        overwrite("orders");
+        index("orders").settings.put(block, "true");
+        refusesToClose = true;
+        listedInSnapshots = isListed ? Set.of("orders") : Set.of();
+        world.stopAfter(25);
+
+        assertThat(world.restore()).isFalse();
+        assertThat(index("orders").settings).containsEntry(block, "true");
+        assertThat(refusedCloses == 0).as("the block was never lifted").isEqualTo(isListed);
+
+        refusesToClose = false;
+        listedInSnapshots = Set.of(OLD);
+        world.stopAfter(3600);
+        world.endsWith("Verified");
+        assertThat(index("orders").settings).containsEntry(block, "true");
     }
 
     @ParameterizedTest
