@@ -1050,7 +1050,8 @@ spec:
                       description: "What happens if the repository has no snapshot\
                         \ at all. StartEmpty: the cluster starts without data. Wait:\
                         \ it waits for one. Default: Wait for a read-only repository\
-                        \ or with snapshot, otherwise StartEmpty."
+                        \ or with snapshot, and beside retained volumes of this cluster;\
+                        \ otherwise StartEmpty."
                       enum:
                         - StartEmpty
                         - Wait

@@ -56,8 +56,8 @@ public record RestoreFrom(
         @Reported
         @JsonPropertyDescription(
                 "What happens if the repository has no snapshot at all. StartEmpty: the cluster starts without"
-                        + " data. Wait: it waits for one. Default: Wait for a read-only repository or with snapshot, otherwise"
-                        + " StartEmpty.")
+                        + " data. Wait: it waits for one. Default: Wait for a read-only repository or with snapshot, and beside"
+                        + " retained volumes of this cluster; otherwise StartEmpty.")
         IfNone ifNone,
 
         @Reported

@@ -137,18 +137,28 @@ public record RecoveryRule(
     }
 
     /**
-     * Replaces the start of an attempt by a stop if the {@link ReleasedVolumeRule} has one. A user who names the snapshot
-     * has decided, and a copy has lost nothing.
+     * Replaces the start of an attempt, or the answer to an empty repository, by a stop if the {@link ReleasedVolumeRule}
+     * has one. A user who names the snapshot or writes ifNone: StartEmpty has decided, and a copy has lost nothing.
      */
     public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
+        ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
         return repository()
-                .filter(repository -> step.create().isPresent()
-                        && from().snapshot() == null
-                        && !repository.getSpec().readOnly())
+                .filter(repository -> !repository.getSpec().readOnly())
                 .flatMap(this::currentChoice)
-                .flatMap(choice -> new ReleasedVolumeRule(cluster).stop(choice, volumes.get()))
+                .flatMap(choice -> {
+                    if (step.create().isPresent() && from().snapshot() == null) {
+                        return rule.stop(choice, volumes.get());
+                    }
+                    return isEmpty(choice) && restores.isEmpty() && from().ifNone() != RestoreFrom.IfNone.StartEmpty
+                            ? rule.stopWithoutBackup(from().repositoryRef().name(), volumes.get())
+                            : Optional.empty();
+                })
                 .map(stop -> waiting(stop, true))
                 .orElse(step);
+    }
+
+    private static boolean isEmpty(RecoveryChoice choice) {
+        return Integer.valueOf(0).equals(choice.snapshots());
     }
 
     /** The edits that end the recovery, and open the Services. */
@@ -265,7 +275,7 @@ public record RecoveryRule(
     }
 
     private Step withoutSnapshot(RecoveryChoice choice, SnapshotRepository repository) {
-        if (!Integer.valueOf(0).equals(choice.snapshots())) {
+        if (!isEmpty(choice)) {
             String wayOut = restores.isEmpty() ? ". To start with no data at all, " + cancel() : giveUp();
             return waiting(choice.message() + wayOut, true);
         }

@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.recovery.plan;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.RestoreFrom.IfNone;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Names;
-import dev.shardwright.base.kubernetes.Ordinals;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -13,52 +13,111 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Stops a recovery while a retained volume of the lost cluster can have newer data than the backup. It has no side effects. */
 public record ReleasedVolumeRule(ElasticCluster cluster) {
     private static final int SHOWN = 3;
+
+    /** A volume is Available once a user has freed it for a claim of its earlier name. */
+    private static final List<String> UNBOUND = List.of("Released", "Available");
 
     /** Whether the volume was that of a node of this cluster, and has outlasted its claim. */
     public boolean isLeftOver(PersistentVolume volume) {
         ObjectReference claim = volume.getSpec().getClaimRef();
         return claim != null
                 && volume.getStatus() != null
-                && "Released".equals(volume.getStatus().getPhase())
+                && UNBOUND.stream()
+                        .anyMatch(phase -> phase.equals(volume.getStatus().getPhase()))
                 && "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
                 && !volume.isMarkedForDeletion()
                 && cluster.getMetadata().getNamespace().equals(claim.getNamespace())
-                && cluster.getSpec().nodePools().stream()
-                        .map(pool -> Names.claim(
-                                        Names.statefulSet(cluster.getMetadata().getName(), pool.name())) + "-")
-                        .anyMatch(prefix -> Ordinals.count(prefix, Stream.ofNullable(claim.getName()))
-                                .isPresent());
+                && pool(volume).isPresent();
     }
 
-    /** Why the recovery stops, and the ways out; empty if it goes on. */
+    /**
+     * The pool in the name of the claim. Any pool counts, because the lost cluster can have had other ones. So the name
+     * can also be that of a cluster whose name begins with this one and a hyphen.
+     */
+    private Optional<String> pool(PersistentVolume volume) {
+        String prefix = Names.claim(Names.statefulSet(cluster.getMetadata().getName(), ""));
+        return Optional.ofNullable(volume.getSpec().getClaimRef().getName())
+                .map(Pattern.compile(Pattern.quote(prefix) + "(.+)-\\d+")::matcher)
+                .filter(Matcher::matches)
+                .map(name -> name.group(1));
+    }
+
+    /**
+     * Why the recovery stops, and the ways out; empty if it goes on. Volumes that were all created after the backup began
+     * are taken for those of an earlier attempt.
+     */
     Optional<String> stop(RecoveryChoice backup, List<PersistentVolume> volumes) {
-        Instant start = Timestamps.parse(backup.startedAt()).orElse(Instant.MIN);
-        List<String> newer = volumes.stream()
-                .filter(this::isLeftOver)
-                .filter(volume -> releasedAt(volume).filter(start::isAfter).isEmpty())
-                .map(volume -> volume.getMetadata().getName() + " ("
-                        + volume.getSpec().getClaimRef().getName()
-                        + releasedAt(volume)
-                                .map(at -> ", released at " + Timestamps.text(at))
-                                .orElse("") + ")")
-                .sorted()
+        Optional<Instant> start = Timestamps.parse(backup.startedAt());
+        List<PersistentVolume> newer = leftOver(volumes).stream()
+                .filter(volume -> releasedAt(volume)
+                        .filter(start.orElse(Instant.MIN)::isAfter)
+                        .isEmpty())
                 .toList();
-        if (newer.isEmpty()) {
+        if (newer.stream().allMatch(volume -> createdAt(volume).isAfter(start.orElse(Instant.MAX)))) {
             return Optional.empty();
         }
         return Optional.of("retained volumes of this cluster can have newer data than snapshot " + backup.snapshot()
-                + " of " + backup.startedAt() + ": " + ShortList.of(newer, SHOWN)
-                + ". To get all writes back, delete this new cluster and its claims ("
+                + " of " + backup.startedAt() + ": " + useAgain(newer)
+                + ". To restore the snapshot, and do without the later writes: "
+                + decide("snapshot", backup.snapshot()));
+    }
+
+    /** Why the cluster does not start empty, and the ways out; empty if it may. */
+    Optional<String> stopWithoutBackup(String repository, List<PersistentVolume> volumes) {
+        return Optional.of(leftOver(volumes))
+                .filter(found -> !found.isEmpty())
+                .map(found -> "SnapshotRepository " + repository
+                        + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(found)
+                        + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
+                        + " of those volumes: " + decide("ifNone", IfNone.StartEmpty.name()));
+    }
+
+    /** The oldest come first, because later ones can be the empty volumes of an earlier attempt. */
+    private List<PersistentVolume> leftOver(List<PersistentVolume> volumes) {
+        return volumes.stream()
+                .filter(this::isLeftOver)
+                .sorted(Comparator.comparing(ReleasedVolumeRule::createdAt)
+                        .thenComparing(volume -> volume.getMetadata().getName()))
+                .toList();
+    }
+
+    private String useAgain(List<PersistentVolume> volumes) {
+        List<String> otherPools = volumes.stream()
+                .flatMap(volume -> pool(volume).stream())
+                .distinct()
+                .filter(name -> cluster.getSpec().nodePools().stream()
+                        .noneMatch(pool -> pool.name().equals(name)))
+                .toList();
+        return ShortList.of(volumes.stream().map(ReleasedVolumeRule::describe).toList(), SHOWN)
+                + ". To get all writes back, pause Argo CD or Flux, delete this new cluster and its claims ("
                 + ClusterCommands.of(cluster).deleteWithClaims()
-                + "), and bind those volumes: docs/volumes.md#use-released-volumes-again. To restore the snapshot, and"
-                + " do without the later writes: "
-                + ClusterCommands.patch(
-                        cluster, "esc", "{\"restoreFrom\":{\"snapshot\":\"" + backup.snapshot() + "\"}}"));
+                + "), and bind those volumes: docs/volumes.md#use-released-volumes-again"
+                + (otherPools.isEmpty()
+                        ? ""
+                        : ". Each needs its pool, and spec.nodePools lacks " + ShortList.of(otherPools, SHOWN));
+    }
+
+    private String decide(String field, String value) {
+        return ClusterCommands.patch(cluster, "esc", "{\"restoreFrom\":{\"" + field + "\":\"" + value + "\"}}")
+                + ". Remove that field when the cluster is ready, or it also decides after the next loss";
+    }
+
+    private static String describe(PersistentVolume volume) {
+        return volume.getMetadata().getName() + " ("
+                + volume.getSpec().getClaimRef().getName()
+                + releasedAt(volume)
+                        .map(at -> ", released at " + Timestamps.text(at))
+                        .orElse("") + ")";
+    }
+
+    private static Instant createdAt(PersistentVolume volume) {
+        return Timestamps.parse(volume.getMetadata().getCreationTimestamp()).orElse(Instant.MIN);
     }
 
     /** Kubernetes before 1.29 does not record the time, but the release is the last write of the status. */

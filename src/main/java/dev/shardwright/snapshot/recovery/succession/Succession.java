@@ -117,7 +117,8 @@ public record Succession(
     private String recoverAgain(CatalogEntry backup) {
         ClusterCommands commands = new ClusterCommands(
                 repository.getMetadata().getNamespace(), repository.getSpec().clusterName());
-        return "To get it, and lose what was written to this cluster: " + commands.deleteWithClaims()
+        return "To get it, and lose what was written to this cluster, pause Argo CD or Flux, and run "
+                + commands.deleteWithClaims()
                 + ", then apply the cluster with spec.restoreFrom.snapshot: " + ShortText.of(backup.name(), 255) + " ("
                 + NEWER_BACKUP + ")";
     }

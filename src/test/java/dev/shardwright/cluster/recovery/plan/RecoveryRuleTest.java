@@ -19,6 +19,7 @@ import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapRule;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,40 @@ class RecoveryRuleTest {
                         .status()
                         .state())
                 .isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, es, true",
+        "'ifNone: Wait', false, es, true",
+        "'snapshot: old', false, es, true",
+        "'ifNone: StartEmpty', false, es, false",
+        "'', true, es, false",
+        "'', false, logs, false"
+    })
+    void emptyRepositoryBesideARetainedVolume(String field, boolean readOnly, String owner, boolean stops) {
+        cluster = cluster(field);
+        PersistentVolume volume = Serialization.unmarshal("""
+                metadata: {name: pvc-old, creationTimestamp: '2026-01-01T00:00:00Z'}
+                spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: ns, name: data-%s-master-0}}
+                status: {phase: Released, lastPhaseTransitionTime: '2026-01-01T03:00:00Z'}
+                """.formatted(owner), PersistentVolume.class);
+        RecoveryRule rule = new RecoveryRule(
+                cluster,
+                Optional.of(Fixtures.UUID),
+                List.of(repository(readOnly, "ClusterRestoring", "snapshots: 0")),
+                restores);
+
+        RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(volume));
+
+        if (stops) {
+            assertThat(step.status().state()).isEqualTo(State.Waiting);
+            assertThat(step.isBlocked()).isTrue();
+            assertThat(step.status().message())
+                    .containsSubsequence("pvc-old", "docs/volumes.md", "bucket and path", "\"ifNone\":\"StartEmpty\"");
+        } else {
+            assertThat(step).isEqualTo(rule.next());
+        }
     }
 
     @Test

@@ -7,7 +7,9 @@ import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.cluster.Fixtures;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,12 +17,20 @@ class ReleasedVolumeRuleTest {
     private static final String NEWER = """
             metadata:
               name: pvc-1
+              creationTimestamp: '2025-06-01T00:00:00Z'
               managedFields: [{subresource: status, time: '2026-01-01T01:00:00Z'}, {time: '2026-01-01T09:00:00Z'}]
             spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data-es-all-0}}
             status: {phase: Released, lastPhaseTransitionTime: '2026-01-01T03:00:00Z'}
             """;
 
+    private static final String OF_AN_ATTEMPT =
+            NEWER.replace("pvc-1", "pvc-0").replace("2025-06-01T00:00", "2026-01-01T02:30");
+
     private static boolean stops(String volume) {
+        return stop(volume).isPresent();
+    }
+
+    private static Optional<String> stop(String... volumes) {
         ElasticCluster cluster = Fixtures.cluster("""
                 version: 8.19.21
                 nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
@@ -29,8 +39,11 @@ class ReleasedVolumeRuleTest {
         RecoveryChoice backup =
                 Serialization.unmarshal("snapshot: last\nstartedAt: '2026-01-01T02:00:00Z'", RecoveryChoice.class);
         return new ReleasedVolumeRule(cluster)
-                .stop(backup, List.of(Serialization.unmarshal(volume, PersistentVolume.class)))
-                .isPresent();
+                .stop(
+                        backup,
+                        Stream.of(volumes)
+                                .map(volume -> Serialization.unmarshal(volume, PersistentVolume.class))
+                                .toList());
     }
 
     @ParameterizedTest
@@ -41,13 +54,38 @@ class ReleasedVolumeRuleTest {
         "T03:00, T01:59, false",
         "Retain, Delete, false",
         "Released, Bound, false",
-        "Released, Available, false",
+        "Released, Available, true",
         "shop, staging, false",
         "data-es-all, data-logs-all, false",
-        "data-es-all, data-es-all-two, false"
+        "data-es-all, data-es2-all, false",
+        "all-0, all-trial, false",
+        "all-0, 0, false",
+        "data-es-all, data-es-renamed, true",
+        "data-es-all, data-es-all-two, true",
+        "creationTimestamp, selfLink, true"
     })
     void stopsOnlyForARetainedVolumeOfThisClusterThatWasUsedSinceTheBackup(String from, String to, boolean stops) {
         assertThat(stops(NEWER.replace(from, to))).isEqualTo(stops);
+    }
+
+    @Test
+    void volumesOfAnEarlierAttemptStopNothingAndComeLast() {
+        assertThat(stop(OF_AN_ATTEMPT)).isEmpty();
+        assertThat(stop(OF_AN_ATTEMPT, NEWER.replace("T03:00", "T01:00"))).isEmpty();
+        assertThat(stop(OF_AN_ATTEMPT, NEWER).orElseThrow()).containsSubsequence("pvc-1", "pvc-0");
+    }
+
+    @Test
+    void advicePausesGitOpsFirstAndEndsWithTheRemovalOfTheName() {
+        assertThat(stop(NEWER).orElseThrow())
+                .containsSubsequence(
+                        "pause Argo CD or Flux", "delete esc es", "{\"snapshot\":\"last\"}", "Remove that field")
+                .doesNotContain("pool");
+    }
+
+    @Test
+    void adviceSaysThatAVolumeNeedsItsPool() {
+        assertThat(stop(NEWER.replace("es-all", "es-hot")).orElseThrow()).contains("spec.nodePools lacks hot");
     }
 
     @ParameterizedTest

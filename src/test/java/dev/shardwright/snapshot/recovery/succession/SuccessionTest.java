@@ -123,6 +123,7 @@ class SuccessionTest {
                 .containsSubsequence(
                         "has the data of snapshot early (2026-01-01T01:00:01Z)",
                         "lacks the newer snapshot last (2026-01-01T03:00:01Z)",
+                        "pause Argo CD or Flux",
                         "delete esc es",
                         "spec.restoreFrom.snapshot: last",
                         "\"succeeds\":\"lost\"");
