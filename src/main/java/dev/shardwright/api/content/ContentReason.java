@@ -59,7 +59,7 @@ public enum ContentReason implements ExplainedReason {
             "False",
             "the object needs another one of the spec that is not applied. Or it has left the spec, and stays until its"
                     + " successor is applied",
-            "correct the object that the message names"),
+            "correct the object that it needs, or its successor"),
     NeedsNewIndex(
             AtOnce,
             "False",

@@ -93,6 +93,10 @@ class RequestCostTest extends OneDataServerTest {
                     "HttpInventory.names",
                     WHOLE_METADATA,
                     "scripts have no other list; only for the checks of a Migration"),
+            new Needed(
+                    "HttpInventory.names",
+                    "/_(enrich/policy|transform|slm/policy)",
+                    "a Migration lists what it leaves behind"),
             new Needed("UpgradeFactsReader.read", "/_migration/deprecations", "only while an upgrade waits for it"));
 
     private record Sent(String method, String path) {}

@@ -88,7 +88,7 @@ public final class IndexCalls {
                                         + "&filter_path=persistent,transient,"
                                         + "defaults.cluster%5C.routing%5C.allocation%5C.*,"
                                         + "defaults.indices%5C.recovery%5C.max_bytes_per_sec,"
-                                        + "defaults.cluster%5C.max_shards_per_node ",
+                                        + "defaults.*allow_partial_results,defaults.cluster%5C.max_shards_per_node ",
                                 "GET /_nodes/stats/fs?timeout=3s&filter_path=_nodes,nodes.*.name,nodes.*.roles,"
                                         + "nodes.*.fs.total ",
                                 "GET /_cluster/health?master_timeout=3s&timeout=3s&expand_wildcards=open,hidden "),
