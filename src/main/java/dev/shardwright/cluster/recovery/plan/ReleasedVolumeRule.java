@@ -48,10 +48,7 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                 .map(name -> name.group(1));
     }
 
-    /**
-     * Why the recovery stops, and the ways out; empty if it goes on. Volumes that were all created after the backup began
-     * are taken for those of an earlier attempt.
-     */
+    /** Why the recovery stops, and the ways out; empty if it goes on. */
     Optional<String> stop(RecoveryChoice backup, List<PersistentVolume> volumes) {
         Optional<Instant> start = Timestamps.parse(backup.startedAt());
         List<PersistentVolume> newer = leftOver(volumes).stream()
@@ -59,11 +56,14 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                         .filter(start.orElse(Instant.MIN)::isAfter)
                         .isEmpty())
                 .toList();
-        if (newer.stream().allMatch(volume -> createdAt(volume).isAfter(start.orElse(Instant.MAX)))) {
+        if (newer.isEmpty()) {
             return Optional.empty();
         }
+        // A cluster can also have served on such volumes without a backup, so only a user can tell.
+        boolean mayBeEmpty = createdAt(newer.getFirst()).isAfter(start.orElse(Instant.MAX));
         return Optional.of("retained volumes of this cluster can have newer data than snapshot " + backup.snapshot()
                 + " of " + backup.startedAt() + ": " + useAgain(newer)
+                + (mayBeEmpty ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them" : "")
                 + ". To restore the snapshot, and do without the later writes: "
                 + decide("snapshot", backup.snapshot()));
     }

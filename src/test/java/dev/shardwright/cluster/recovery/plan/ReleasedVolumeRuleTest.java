@@ -69,9 +69,9 @@ class ReleasedVolumeRuleTest {
     }
 
     @Test
-    void volumesOfAnEarlierAttemptStopNothingAndComeLast() {
-        assertThat(stop(OF_AN_ATTEMPT)).isEmpty();
-        assertThat(stop(OF_AN_ATTEMPT, NEWER.replace("T03:00", "T01:00"))).isEmpty();
+    void volumesThatMayBeOfAnEarlierAttemptAreCalledSoAndComeLast() {
+        assertThat(stop(OF_AN_ATTEMPT).orElseThrow()).contains("unfinished recovery");
+        assertThat(stop(NEWER).orElseThrow()).doesNotContain("unfinished recovery");
         assertThat(stop(OF_AN_ATTEMPT, NEWER).orElseThrow()).containsSubsequence("pvc-1", "pvc-0");
     }
 
