@@ -20,7 +20,7 @@ record SnapshotSelection(Snapshot snapshot, TargetCluster cluster) {
      */
     Selection read() {
         return isOfMigration()
-                ? cluster.require(api -> Selection.on(api, TestCopies.excludedFrom(indices())))
+                ? cluster.require(api -> Selection.on(api, TestCopies.excludedFrom(indices()), Selection::followingIlm))
                 : cluster.require(api -> Selection.on(api, new Expressions(indices()), Selection::forBackup));
     }
 

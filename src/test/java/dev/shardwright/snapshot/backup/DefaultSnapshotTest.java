@@ -59,9 +59,11 @@ class DefaultSnapshotTest {
         assertThat(taken.metadata.get(HIDDEN)).isEqualTo(recorded);
     }
 
-    @Test
-    void aMigrationCopiesOnlyTheIndicesThatItBlocks() {
-        SnapshotWorld world = new SnapshotWorld(cluster, 1, "includeGlobalState: false");
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "[test-*]"})
+    void aMigrationCopiesOnlyTheIndicesThatItBlocks(String indices) {
+        add("shrink-abcd-test-old");
+        SnapshotWorld world = new SnapshotWorld(cluster, 1, "includeGlobalState: false", "indices: " + indices);
         world.resource
                 .getMetadata()
                 .setOwnerReferences(List.of(new OwnerReferenceBuilder()
@@ -69,7 +71,7 @@ class DefaultSnapshotTest {
                         .withKind("Migration")
                         .withName("move")
                         .build()));
-        assertThat(take(world).indices).containsOnlyKeys("test-results");
+        assertThat(take(world).indices).containsOnlyKeys("test-results", "shrink-abcd-test-old");
     }
 
     @ParameterizedTest
