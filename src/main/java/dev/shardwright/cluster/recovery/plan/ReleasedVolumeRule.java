@@ -63,7 +63,9 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
         boolean mayBeEmpty = createdAt(newer.getFirst()).isAfter(start.orElse(Instant.MAX));
         return Optional.of("retained volumes of this cluster can have newer data than snapshot " + backup.snapshot()
                 + " of " + backup.startedAt() + ": " + useAgain(newer)
-                + (mayBeEmpty ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them" : "")
+                + (mayBeEmpty
+                        ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
+                        : "")
                 + ". To restore the snapshot, and do without the later writes: "
                 + decide("snapshot", backup.snapshot()));
     }
