@@ -280,7 +280,7 @@ record ManagedSeries(Action action, Moment moment) {
         long found = count(node, action.shape == Shape.MOVING_ALIAS ? name() + "-*" : name());
         long least = action == Action.DELETE ? 0 : DOCUMENTS;
         if (rollsOver()) {
-            least += (moment == Moment.BEFORE ? 3 : 2) * DOCUMENTS;
+            least += (moment == Moment.BEFORE ? 3L : 2L) * DOCUMENTS;
         }
         long most = least + (rollsOver() && moment == Moment.DURING ? DOCUMENTS : 0);
         return least <= found && found <= most

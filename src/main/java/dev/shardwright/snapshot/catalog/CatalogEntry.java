@@ -245,7 +245,7 @@ public final class CatalogEntry {
     public SortedSet<String> dataNotIn(CatalogEntry other) {
         SortedSet<String> names = namesNotIn(other);
         names.removeIf(name -> NoUserData.isServerLog(name, true));
-        other.successors().values().forEach(earlier -> earlier.forEach(names::remove));
+        other.successors().values().forEach(earlier -> names.removeAll(earlier));
         return names;
     }
 

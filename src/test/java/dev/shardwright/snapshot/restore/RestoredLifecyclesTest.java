@@ -364,7 +364,8 @@ class RestoredLifecyclesTest {
                     .settings
                     .putAll(Map.of(ROLLED_OVER, "true", ROLLOVER_ALIAS, "app"));
             world.countStored();
-            disturb(world, request, RequestOutcome.values()[request % RequestOutcome.values().length]);
+            List<RequestOutcome> outcomes = List.of(RequestOutcome.values());
+            disturb(world, request, outcomes.get(request % outcomes.size()));
 
             world.endsWith("Verified");
 

@@ -107,8 +107,8 @@ final class LifecycleJson {
         }
     }
 
-    record States(Optional<String> stateUuid, Metadata metadata) implements MetadataReads.Part {
-        record Metadata(String clusterUuid, Optional<Map<String, Managed>> indices) {}
+    record States(Optional<String> stateUuid, ManagedIndices metadata) implements MetadataReads.Part {
+        record ManagedIndices(String clusterUuid, Optional<Map<String, Managed>> indices) {}
 
         record Managed(State ilm) {}
 

@@ -13,6 +13,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,7 @@ record UnsavedDataRule(
         snapshot.names().forEach(lacking::remove);
         snapshot.info().indices().forEach(lacking::remove);
         // An index that ILM has renamed since comes back under its earlier name.
-        lacking.removeIf(name -> IlmNames.earlier(name, false).stream().anyMatch(snapshot.names()::contains));
+        lacking.removeIf(name -> !Collections.disjoint(snapshot.names(), IlmNames.earlier(name, false)));
         Set<String> notExcluded = living.savedBy(Stream.concat(Stream.of("*"), patterns.orElse(List.of()).stream())
                 .toList());
         Set<String> arrived = patterns.map(this::selectedBy).orElse(Set.of());
