@@ -72,12 +72,14 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
 
     /** Why the cluster does not start empty, and the ways out; empty if it may. */
     Optional<String> stopWithoutBackup(String repository, List<PersistentVolume> volumes) {
-        return Optional.of(leftOver(volumes))
-                .filter(found -> !found.isEmpty())
-                .map(found -> "SnapshotRepository " + repository
-                        + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(found)
-                        + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
-                        + " of those volumes: " + decide("ifNone", IfNone.StartEmpty.name()));
+        List<PersistentVolume> found = leftOver(volumes);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("SnapshotRepository " + repository
+                + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(found)
+                + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
+                + " of those volumes: " + decide("ifNone", IfNone.StartEmpty.name()));
     }
 
     /** The oldest come first, because later ones can be the empty volumes of an earlier attempt. */
