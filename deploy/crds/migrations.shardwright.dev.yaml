@@ -227,6 +227,13 @@ spec:
                     - Documents
                     - Snapshots
                   type: string
+                podTemplate:
+                  description: "With method Documents: changes to the pod template\
+                    \ of the Job, such as tolerations, resources and imagePullSecrets,\
+                    \ merged as in an ElasticCluster. The name of the container is\
+                    \ copy. A change replaces the pods, and they continue the copy."
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 pods:
                   description: "With method Documents: how many pods share the work.\
                     \ Default: 1."
@@ -949,8 +956,8 @@ spec:
                   type: string
                 startedAt:
                   description: "When the first change was made to a cluster (RFC 3339).\
-                    \ Afterwards only cutover, definitions, ignoreIndexSettings and\
-                    \ maxBytesPerSec can change."
+                    \ Afterwards only cutover, definitions, ignoreIndexSettings, maxBytesPerSec\
+                    \ and podTemplate can change."
                   type: string
                 switchedAt:
                   description: "When the application was switched to the target (RFC\
@@ -990,8 +997,8 @@ spec:
                 || self.spec.cutover.aliases == oldSelf.spec.cutover.aliases))'
             - fieldPath: .spec
               message: "the spec cannot change after the Migration has started, except\
-                \ for cutover, definitions, ignoreIndexSettings and maxBytesPerSec:\
-                \ create a new Migration"
+                \ for cutover, definitions, ignoreIndexSettings, maxBytesPerSec and\
+                \ podTemplate: create a new Migration"
               rule: '!has(oldSelf.status) || !has(oldSelf.status.startedAt) || (has(self.spec.source)
                 == has(oldSelf.spec.source) && (!has(self.spec.source) || self.spec.source
                 == oldSelf.spec.source) && has(self.spec.target) == has(oldSelf.spec.target)

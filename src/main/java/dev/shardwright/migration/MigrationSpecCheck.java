@@ -2,6 +2,7 @@ package dev.shardwright.migration;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.migration.documents.resources.CopyTemplateRule;
 import dev.shardwright.migration.plan.TrafficSwitch;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSpecCheck;
 import java.util.Optional;
@@ -15,6 +16,7 @@ public final class MigrationSpecCheck {
         MigrationSpec spec = migration.getSpec();
         return RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())
                 .or(() -> TargetPreparation.problem(spec))
+                .or(() -> CopyTemplateRule.problem(spec))
                 .or(new TrafficSwitch(migration)::problem);
     }
 }

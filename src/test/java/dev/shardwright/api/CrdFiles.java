@@ -191,7 +191,7 @@ final class CrdFiles {
                 .maxItemLength("spec.definitions.skip", LONGEST_NAME)
                 .fixedOnceStarted(
                         "the spec cannot change after the Migration has started, except for cutover, definitions,"
-                                + " ignoreIndexSettings and maxBytesPerSec: create a new Migration",
+                                + " ignoreIndexSettings, maxBytesPerSec and podTemplate: create a new Migration",
                         "source",
                         "target",
                         "method",

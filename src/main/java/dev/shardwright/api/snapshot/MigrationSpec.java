@@ -114,7 +114,15 @@ public record MigrationSpec(
         @Min(1)
         @Max(32)
         @JsonPropertyDescription("With method Documents: how many pods share the work. Default: 1.")
-        Integer pods) {
+        Integer pods,
+
+        @Reported(Reported.As.OBJECT)
+        @SchemaFrom(type = Object.class)
+        @PreserveUnknownFields
+        @JsonPropertyDescription("With method Documents: changes to the pod template of the Job, such as tolerations,"
+                + " resources and imagePullSecrets, merged as in an ElasticCluster. The name of the container is copy. A"
+                + " change replaces the pods, and they continue the copy.")
+        Map<String, Object> podTemplate) {
 
     public enum Method {
         Snapshots,

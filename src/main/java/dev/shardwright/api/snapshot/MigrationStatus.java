@@ -39,7 +39,7 @@ public record MigrationStatus(
 
         @JsonPropertyDescription(
                 "When the first change was made to a cluster (RFC 3339). Afterwards only cutover, definitions,"
-                        + " ignoreIndexSettings and maxBytesPerSec can change.")
+                        + " ignoreIndexSettings, maxBytesPerSec and podTemplate can change.")
         String startedAt,
 
         @JsonPropertyDescription(

@@ -28,6 +28,7 @@ import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
  * @param verifier verifies the host name
  */
 public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
+    private static final String SUBJECT_ALTERNATIVE_NAMES = "2.5.29.17";
 
     /**
      * Creates the trust settings.
@@ -72,6 +73,15 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }
+    }
+
+    /** The last of these certificates that belongs to a server: it is no authority, or has host names. */
+    public static Optional<String> serverAmong(String pems) {
+        return Pem.certificates(pems).reversed().stream()
+                .filter(certificate -> certificate.getBasicConstraints() < 0
+                        || certificate.getExtensionValue(SUBJECT_ALTERNATIVE_NAMES) != null)
+                .findFirst()
+                .map(Pem::of);
     }
 
     /** Trust in the public certificate authorities of the Java runtime. */

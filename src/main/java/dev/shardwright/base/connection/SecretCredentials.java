@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.target.AwsAuthentication.Keys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The credentials in the Secret of an external cluster.
@@ -15,6 +16,11 @@ import java.util.Optional;
 public record SecretCredentials(Map<String, String> data) {
     private static final List<String> OF_AWS =
             List.of("accessKeyId", "secretAccessKey", "sessionToken", "region", "service", "roleArn");
+
+    /** All keys that can belong to credentials. */
+    public static final List<String> KEYS = Stream.concat(Stream.of("username", "password", "apiKey"), OF_AWS.stream())
+            .toList();
+
     private static final String KINDS = "username and password, or the key apiKey, or for an Amazon domain the keys"
             + " accessKeyId, secretAccessKey and region";
 

@@ -48,7 +48,10 @@ public final class Labels {
     /** Annotation: the hash of the last apply of the operator. */
     public static final String APPLIED_HASH = Names.GROUP + "/applied-hash";
 
-    /** Annotation on pods and StatefulSets: the revision of the pool from which they were created. */
+    /**
+     * Annotation on pods and StatefulSets: the revision of the pool from which they were created. On the Job of a
+     * Migration: a digest of its podTemplate.
+     */
     public static final String REVISION = Names.GROUP + "/revision";
 
     /**

@@ -6,8 +6,7 @@ import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.base.kubernetes.KibanaNames;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
-import dev.shardwright.base.kubernetes.pods.TemplateOverlay;
-import dev.shardwright.base.kubernetes.pods.UserContainers;
+import dev.shardwright.base.kubernetes.pods.WorkloadTemplate;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -100,13 +99,11 @@ final class KibanaPod {
     }
 
     private static PodTemplateSpec merge(PodTemplateSpec own, Map<String, Object> overlay) {
-        PodTemplateSpec merged = UserContainers.complete(own, TemplateOverlay.merge(own, overlay));
+        PodTemplateSpec merged = new WorkloadTemplate(overlay).mergeInto(own);
         return new PodTemplateSpecBuilder(merged)
                 .editMetadata()
                 .addToAnnotations(EvictableVolumes.ANNOTATION)
                 .addToAnnotations(merged.getMetadata().getAnnotations()) // a user can name more volumes
-                .addToLabels(own.getMetadata().getLabels())
-                .addToAnnotations(own.getMetadata().getAnnotations())
                 .endMetadata()
                 .build();
     }

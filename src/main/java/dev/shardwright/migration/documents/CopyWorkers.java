@@ -4,16 +4,20 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.api.user.UserReason;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.errors.ApiErrors;
+import dev.shardwright.base.kubernetes.errors.Rejection;
+import dev.shardwright.base.kubernetes.pods.QuotaUsage;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.migration.documents.plan.PodTrouble;
 import dev.shardwright.migration.documents.resources.CopyJob;
 import dev.shardwright.migration.documents.resources.CopyLogins;
+import dev.shardwright.migration.documents.resources.CopyTemplateRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,21 +37,45 @@ import java.util.stream.Stream;
 public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, OperatorPod operator) {
     private static final String PERMISSION = "apply the manifests or the chart of this release again, which have it";
 
+    /** The login works. Like the operator, the pods trust exactly the certificate of the cluster, whatever its names are. */
+    private static final Set<String> ONLY_FOR_OTHER_CLIENTS =
+            Set.of(UserReason.AddressUnusable.name(), UserReason.CertificateNotVerifiable.name());
+
     /** Why Kubernetes would not run the Job. It only asks. */
     List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
         try {
+            Job job = wantedJob();
             List<HasMetadata> objects = new ArrayList<>(logins());
-            objects.add(job().of(image(), System.getenv()));
+            objects.add(job);
             for (HasMetadata object : objects) {
                 if (findOwn(object).isEmpty()) {
                     allowed(() -> kubernetes.api().dryRunCreation(object));
                 }
             }
+            refusalOfPod(job).map(CopyWorkers::aboutPod).ifPresent(obstacles::add);
         } catch (WaitingException e) {
             obstacles.add(e.getMessage());
         }
         return obstacles;
+    }
+
+    /** Quotas, Pod Security and most admission policies judge pods, and accept a Job whose pods they refuse. */
+    private Optional<String> refusalOfPod(Job job) {
+        try {
+            kubernetes.api().dryRunCreation(CopyJob.podOf(job));
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            if (!Rejection.is(e)) {
+                throw e;
+            }
+            return Optional.of(Rejection.message(e));
+        }
+    }
+
+    private static String aboutPod(String refusal) {
+        return "Kubernetes refuses the pods of the Job: " + refusal.replaceFirst("^pods \"[^\"]*\" is forbidden: ", "")
+                + ". Adapt them in spec.podTemplate, where the container is named copy, or change that rule";
     }
 
     /**
@@ -88,6 +116,9 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
                 || !resource.getMetadata().getGeneration().equals(ready.get().getObservedGeneration())) {
             return false;
         }
+        if (ONLY_FOR_OTHER_CLIENTS.contains(String.valueOf(ready.get().getReason()))) {
+            return true;
+        }
         if (!Conditions.isTrue(resource, "Ready") && Conditions.isTrue(resource, "Stalled")) {
             throw new WaitingException(
                     SnapshotReason.JobNotRunning,
@@ -97,14 +128,33 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
         return Conditions.isTrue(resource, "Ready");
     }
 
-    /** Creates the Job, unless it runs. Its pods never end by themselves. */
+    /** Creates the Job, unless it runs. If it is outdated, this removes it, and the next call creates it. Its pods never end by themselves. */
     void start() {
         Optional<Job> job = findOwn(namedJob());
         if (job.isEmpty()) {
-            allowed(() -> kubernetes.api().create(job().of(image(), System.getenv())));
+            allowed(() -> kubernetes.api().create(wantedJob()));
         } else if (hasEnded(job.get())) {
             remove(job.get(), "it has ended before the copy");
+        } else if (!job().hasTemplateOf(job.get())) {
+            requireAdmission(wantedJob());
+            remove(job.get(), "spec.podTemplate has changed");
         }
+    }
+
+    /** Pods that run stay until others can replace them. They still use the quota that those will get. */
+    private void requireAdmission(Job next) {
+        Optional<String> refusal = refusalOfPod(next);
+        if (refusal.isPresent() && !QuotaUsage.isRefusal(refusal.get())) {
+            throw new WaitingException(SnapshotReason.JobNotRunning, aboutPod(refusal.get()));
+        }
+    }
+
+    private Job wantedJob() {
+        Optional<String> problem = CopyTemplateRule.problem(migration.getSpec());
+        if (problem.isPresent()) {
+            throw new WaitingException(SnapshotReason.InvalidSpec, problem.get());
+        }
+        return job().of(image(), System.getenv());
     }
 
     private static boolean hasEnded(Job job) {
@@ -116,8 +166,13 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
 
     /** Why a pod does not run; empty if all do. */
     Optional<String> trouble() {
-        return findOwn(namedJob())
-                .flatMap(job -> PodTrouble.of(job, kubernetes.allLive(Pod.class, namespace(), job().selector())));
+        Optional<Job> job = findOwn(namedJob());
+        if (job.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Pod> pods = kubernetes.allLive(Pod.class, namespace(), job().selector());
+        Optional<String> refusal = PodTrouble.lacksPods(job.get(), pods) ? refusalOfPod(job.get()) : Optional.empty();
+        return refusal.map(CopyWorkers::aboutPod).or(() -> PodTrouble.of(job.get(), pods));
     }
 
     /** Removes the Job. The progress is in the control index. */

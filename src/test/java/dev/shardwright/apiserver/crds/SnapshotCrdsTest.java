@@ -262,7 +262,7 @@ class SnapshotCrdsTest {
         String taken = "the spec cannot change after the Snapshot has started, except for deletionPolicy: create a"
                 + " new Snapshot";
         String begun = "the spec cannot change after the Migration has started, except for cutover, definitions,"
-                + " ignoreIndexSettings and maxBytesPerSec: create a new Migration";
+                + " ignoreIndexSettings, maxBytesPerSec and podTemplate: create a new Migration";
         String decided = "cutover cannot be added or removed after the Migration has started";
         String fixed = "service and aliases can change only while move is Wait";
         String restored = "the spec cannot change after the Restore has started: create a new Restore";

@@ -81,7 +81,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** The server asks for a client certificate, and accepts those of this authority. */
-    static TestServer mutualTls(IssuedCertificate certificate, String authorityPem) throws Exception {
+    public static TestServer mutualTls(IssuedCertificate certificate, String authorityPem) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setCertificateEntry("authority", certificate(authorityPem));

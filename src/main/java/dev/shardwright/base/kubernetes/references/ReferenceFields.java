@@ -99,7 +99,8 @@ public final class ReferenceFields {
                     new ReferenceFields()
                             .to("Secret", RESTART, "source.s3Credentials.secretName", "target.s3Credentials.secretName")
                             .with(S3, "repository.s3.")
-                            .with(ANY_CLUSTER, "source.", "target.")),
+                            .with(ANY_CLUSTER, "source.", "target.")
+                            .with(POD_SPEC, "podTemplate.spec.")),
             Map.entry(
                     "IndexLifecycle",
                     new ReferenceFields()

@@ -4,11 +4,9 @@ import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.KibanaNames;
-import dev.shardwright.base.kubernetes.Names;
-import dev.shardwright.base.kubernetes.pods.TemplateOverlay;
+import dev.shardwright.base.kubernetes.pods.WorkloadTemplate;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,22 +20,10 @@ public final class PodTemplateRule {
 
     /** The first problem of a pod template; empty if it has none. */
     public static Optional<ResourceFinding> problem(Map<String, Object> podTemplate) {
-        Optional<String> malformed = TemplateOverlay.problem(podTemplate);
-        if (malformed.isPresent()) {
-            return Optional.of(new ResourceFinding(KibanaReason.InvalidPodTemplate, FIELD + malformed.get()));
-        }
-        PodTemplateSpec template = TemplateOverlay.merge(new PodTemplateSpec(), podTemplate);
-        Optional<String> label = Stream.ofNullable(template.getMetadata())
-                .flatMap(metadata -> Stream.of(metadata.getLabels(), metadata.getAnnotations()))
-                .flatMap(all -> Stream.ofNullable(all).flatMap(map -> map.keySet().stream()))
-                .filter(key -> key.startsWith(Names.GROUP + "/"))
-                .findFirst();
-        if (label.isPresent()) {
-            return Optional.of(new ResourceFinding(
-                    KibanaReason.InvalidPodTemplate,
-                    FIELD + "`" + label.get() + "` is set by the operator. Remove it"));
-        }
-        return SettingsRule.problemOfVariables("spec.podTemplate", variables(podTemplate));
+        return new WorkloadTemplate(podTemplate)
+                .problem()
+                .map(problem -> new ResourceFinding(KibanaReason.InvalidPodTemplate, FIELD + problem))
+                .or(() -> SettingsRule.problemOfVariables("spec.podTemplate", variables(podTemplate)));
     }
 
     /** The environment variables for settings that an upgrade would remove. */
@@ -63,12 +49,8 @@ public final class PodTemplateRule {
 
     /** The container of Kibana; none if the template is not valid. */
     private static Stream<Container> kibana(Map<String, Object> podTemplate) {
-        if (TemplateOverlay.problem(podTemplate).isPresent()) {
-            return Stream.empty();
-        }
-        return Stream.ofNullable(TemplateOverlay.merge(new PodTemplateSpec(), podTemplate)
-                        .getSpec())
-                .flatMap(pod -> Stream.ofNullable(pod.getContainers()).flatMap(List::stream))
+        return new WorkloadTemplate(podTemplate)
+                .containers()
                 .filter(container -> KibanaNames.CONTAINER.equals(container.getName()));
     }
 }

@@ -2,28 +2,30 @@ package dev.shardwright.migration.documents.plan;
 
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Plural;
+import dev.shardwright.migration.documents.resources.CopyJob;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Says why the pods of a Job do not run. */
 public final class PodTrouble {
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
+    private static final Set<String> NO_IMAGE = Set.of("ErrImagePull", "ImagePullBackOff");
 
     private PodTrouble() {}
 
     /** Empty if all of them run. */
     public static Optional<String> of(Job job, List<Pod> pods) {
         String place = " -n " + job.getMetadata().getNamespace();
-        List<Pod> current = pods.stream()
-                .filter(pod -> !pod.isMarkedForDeletion()
-                        && !"Failed".equals(pod.getStatus().getPhase()))
-                .toList();
-        if (current.size() < job.getSpec().getParallelism()) {
+        List<Pod> current = current(pods);
+        if (lacksPods(job, pods)) {
             return Optional.of(Names.withKind(job) + " has " + current.size() + " of "
                     + Plural.of(job.getSpec().getParallelism(), "pod")
                     + ". If this lasts, for example because of a quota: kubectl describe job "
@@ -32,22 +34,65 @@ public final class PodTrouble {
         return current.stream().flatMap(pod -> trouble(pod, place).stream()).findFirst();
     }
 
+    public static boolean lacksPods(Job job, List<Pod> pods) {
+        return current(pods).size() < job.getSpec().getParallelism();
+    }
+
+    private static List<Pod> current(List<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> !pod.isMarkedForDeletion()
+                        && !"Failed".equals(pod.getStatus().getPhase()))
+                .toList();
+    }
+
+    /** A sidecar that runs says nothing about the copy, and one that fails matters only while the copy does not run. */
     private static Optional<String> trouble(Pod pod, String place) {
         String name = pod.getMetadata().getName();
-        for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
-            ContainerStateWaiting waiting = container.getState().getWaiting();
-            if (container.getState().getRunning() != null) {
-                return Optional.empty();
-            }
-            if (waiting == null || container.getRestartCount() > 0) {
-                return Optional.of(
-                        "pod " + name + " has stopped, and is started again: kubectl logs --previous " + name + place);
-            }
-            if (!STARTING.contains(waiting.getReason())) {
-                return Optional.of("pod " + name + " does not start (" + waiting.getReason()
-                        + "): kubectl describe pod " + name + place);
-            }
+        PodStatus status = pod.getStatus();
+        if (status.getContainerStatuses().stream()
+                .anyMatch(container -> CopyJob.CONTAINER.equals(container.getName()) && runs(container))) {
+            return Optional.empty();
         }
-        return Optional.of("pod " + name + " has not started yet. If this lasts: kubectl describe pod " + name + place);
+        Optional<String> unscheduled = status.getConditions().stream()
+                .filter(condition -> "Unschedulable".equals(condition.getReason()))
+                .findFirst()
+                .map(condition -> "pod " + name + " fits on no host: " + condition.getMessage()
+                        + " Add a host, or set tolerations, nodeSelector or resources in spec.podTemplate");
+        return unscheduled
+                .or(() -> Stream.concat(
+                                status.getInitContainerStatuses().stream().filter(init -> !hasSucceeded(init)),
+                                status.getContainerStatuses().stream())
+                        .flatMap(container -> trouble(container, name, place).stream())
+                        .findFirst())
+                .or(() -> Optional.of(
+                        "pod " + name + " has not started yet. If this lasts: kubectl describe pod " + name + place));
+    }
+
+    private static Optional<String> trouble(ContainerStatus container, String pod, String place) {
+        if (runs(container)) {
+            return Optional.empty();
+        }
+        ContainerStateWaiting waiting = container.getState().getWaiting();
+        if (waiting == null || container.getRestartCount() > 0) {
+            return Optional.of("pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod
+                    + place + " -c " + container.getName());
+        }
+        if (STARTING.contains(waiting.getReason())) {
+            return Optional.empty();
+        }
+        return Optional.of("pod " + pod + " does not start (" + waiting.getReason() + "): kubectl describe pod " + pod
+                + place
+                + (NO_IMAGE.contains(waiting.getReason())
+                        ? ". If the image needs a login, set spec.podTemplate.spec.imagePullSecrets"
+                        : ""));
+    }
+
+    private static boolean runs(ContainerStatus container) {
+        return container.getState().getRunning() != null;
+    }
+
+    private static boolean hasSucceeded(ContainerStatus container) {
+        ContainerStateTerminated end = container.getState().getTerminated();
+        return end != null && end.getExitCode() == 0;
     }
 }

@@ -2,17 +2,27 @@ package dev.shardwright.migration.documents.resources;
 
 import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.connection.SecretCredentials;
 import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.pods.WorkloadTemplate;
 import dev.shardwright.migration.documents.order.JobContract;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -24,9 +34,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The Job that copies the documents. Its pods have two logins for Elasticsearch, and none for Kubernetes. */
 public record CopyJob(Migration migration) {
+    public static final String CONTAINER = "copy";
+
+    private static final String AUTHORITIES = "ca.crt";
     private static final String NAME_LABEL = "app.kubernetes.io/name";
     private static final String PROGRAM = "shardwright-copy";
     private static final Set<String> PROXIES = Set.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY");
@@ -61,28 +75,58 @@ public record CopyJob(Migration migration) {
      * @param environment that of the operator. The pods get its proxies, unless they have a login
      */
     public Job of(String image, Map<String, String> environment) {
+        ObjectMetaBuilder metadata = Ownership.metadata(migration, name());
+        revision().ifPresent(digest -> metadata.addToAnnotations(Labels.REVISION, digest));
+        PodTemplateSpec own = new PodTemplateSpecBuilder()
+                .withNewMetadata()
+                .withLabels(selector())
+                .endMetadata()
+                .withSpec(pod(image, environment))
+                .build();
         return new JobBuilder()
-                .withMetadata(Ownership.metadata(migration, name()).build())
+                .withMetadata(metadata.build())
                 .withNewSpec()
                 .withCompletionMode("Indexed")
                 .withCompletions(pods())
                 .withParallelism(pods())
                 // A copy can take days. The operator decides when it has failed.
                 .withBackoffLimit(Integer.MAX_VALUE)
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(selector())
-                .endMetadata()
-                .withSpec(pod(image, environment))
-                .endTemplate()
+                .withTemplate(new WorkloadTemplate(podTemplate()).mergeInto(own))
                 .endSpec()
                 .build();
+    }
+
+    /** A pod as Kubernetes would create it for this Job. */
+    public static Pod podOf(Job job) {
+        PodTemplateSpec template = job.getSpec().getTemplate();
+        return new PodBuilder()
+                .withNewMetadataLike(template.getMetadata())
+                .withNamespace(job.getMetadata().getNamespace())
+                .withName(null)
+                .withGenerateName(job.getMetadata().getName() + "-0-")
+                .withOwnerReferences(job.getMetadata().getOwnerReferences())
+                .endMetadata()
+                .withSpec(template.getSpec())
+                .build();
+    }
+
+    /** Only the user's podTemplate counts, so that another release of the operator restarts no pod. */
+    public boolean hasTemplateOf(Job job) {
+        return Labels.annotation(job, Labels.REVISION).equals(revision());
+    }
+
+    private Optional<String> revision() {
+        return podTemplate().isEmpty() ? Optional.empty() : Optional.of(Digest.shortOf(podTemplate()));
+    }
+
+    private Map<String, Object> podTemplate() {
+        return Objects.requireNonNullElse(migration.getSpec().podTemplate(), Map.of());
     }
 
     private PodSpec pod(String image, Map<String, String> environment) {
         String target = new CopyLogins(migration, CopyLogins.Side.Target).name();
         ContainerBuilder container = new ContainerBuilder()
-                .withName("copy")
+                .withName(CONTAINER)
                 .withImage(image)
                 .withImagePullPolicy("IfNotPresent")
                 .withArgs(JobContract.COMMAND)
@@ -126,7 +170,7 @@ public record CopyJob(Migration migration) {
                         .withNewEmptyDir()
                         .endEmptyDir()
                         .build());
-        mount(pod, container, "target", target, JobContract.TARGET_FOLDER);
+        mount(pod, container, "target", whole(target), JobContract.TARGET_FOLDER);
         sourceSecret().ifPresent(secret -> mount(pod, container, "source", secret, JobContract.SOURCE_FOLDER));
         return pod.withContainers(container.build()).build();
     }
@@ -141,13 +185,8 @@ public record CopyJob(Migration migration) {
     }
 
     private static void mount(
-            PodSpecBuilder pod, ContainerBuilder container, String volume, String secret, String folder) {
-        pod.addToVolumes(new VolumeBuilder()
-                .withName(volume)
-                .withNewSecret()
-                .withSecretName(secret)
-                .endSecret()
-                .build());
+            PodSpecBuilder pod, ContainerBuilder container, String volume, SecretVolumeSource secret, String folder) {
+        pod.addToVolumes(new VolumeBuilder().withName(volume).withSecret(secret).build());
         container.addToVolumeMounts(new VolumeMountBuilder()
                 .withName(volume)
                 .withMountPath(folder)
@@ -155,20 +194,46 @@ public record CopyJob(Migration migration) {
                 .build());
     }
 
-    private Optional<String> sourceSecret() {
+    /** Of a user's Secret, the pods get only the keys that the operator uses for that address. */
+    private Optional<SecretVolumeSource> sourceSecret() {
         External external = migration.getSpec().source().external();
         if (external == null) {
-            return Optional.of(new CopyLogins(migration, CopyLogins.Side.Source).name());
+            return Optional.of(whole(sourceLogin()));
         }
-        return Optional.ofNullable(
-                external.credentialsSecretName() == null ? external.caSecretName() : external.credentialsSecretName());
+        if (external.credentialsSecretName() != null) {
+            return Optional.of(part(
+                    external.credentialsSecretName(),
+                    Stream.concat(SecretCredentials.KEYS.stream(), Stream.of(AUTHORITIES))));
+        }
+        return Optional.ofNullable(external.caSecretName()).map(secret -> part(secret, Stream.of(AUTHORITIES)));
+    }
+
+    private String sourceLogin() {
+        return new CopyLogins(migration, CopyLogins.Side.Source).name();
+    }
+
+    private static SecretVolumeSource whole(String secret) {
+        return new SecretVolumeSourceBuilder().withSecretName(secret).build();
+    }
+
+    /** It is optional because no Secret has all of the keys. */
+    private static SecretVolumeSource part(String secret, Stream<String> keys) {
+        return new SecretVolumeSourceBuilder()
+                .withSecretName(secret)
+                .withItems(keys.map(key -> new KeyToPathBuilder()
+                                .withKey(key)
+                                .withPath(key)
+                                .build())
+                        .toList())
+                .withOptional(true)
+                .build();
     }
 
     /** Kubernetes would replace $(NAME) in a value, unless the dollar sign is doubled. */
     private EnvVar sourceUrl() {
         External external = migration.getSpec().source().external();
         return external == null
-                ? urlOf(JobContract.SOURCE_URL, sourceSecret().orElseThrow())
+                ? urlOf(JobContract.SOURCE_URL, sourceLogin())
                 : new EnvVar(JobContract.SOURCE_URL, external.url().replace("$", "$$"), null);
     }
 

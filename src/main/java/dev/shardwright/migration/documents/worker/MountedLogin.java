@@ -1,5 +1,7 @@
 package dev.shardwright.migration.documents.worker;
 
+import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.base.certificates.TlsTrust;
 import dev.shardwright.base.connection.SecretCredentials;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
@@ -17,21 +19,10 @@ import java.util.Optional;
 
 /** The address of a cluster, and the folder with the keys of its Secret. The kubelet renews these files. */
 public record MountedLogin(BaseUrl url, Path folder) {
-    private static final List<String> KEYS = List.of(
-            "username",
-            "password",
-            "apiKey",
-            "accessKeyId",
-            "secretAccessKey",
-            "sessionToken",
-            "region",
-            "service",
-            "roleArn");
-
     /** @throws IllegalArgumentException if the files are not a login; the message contains no secret */
     Target read() {
         Map<String, String> data = new HashMap<>();
-        for (String key : KEYS) {
+        for (String key : SecretCredentials.KEYS) {
             file(key).ifPresent(value -> data.put(key, value));
         }
         Authentication login = data.isEmpty() ? new Authentication.None() : new SecretCredentials(data).read();
@@ -39,13 +30,18 @@ public record MountedLogin(BaseUrl url, Path folder) {
             throw new IllegalArgumentException(
                     "it needs the keys accessKeyId and secretAccessKey, because the Job has no AWS identity");
         }
-        Optional<String> authority = file("ca.crt");
-        return Target.outside(
-                url,
-                login,
-                authority.isPresent()
-                        ? new Trust.Given(List.of(authority.get()), Optional.empty())
-                        : new Trust.Public());
+        return Target.outside(url, login, trust()).presenting(clientCertificate());
+    }
+
+    /** For a cluster with a certificate of the user, ca.crt also has that one, which need not name the Service. */
+    private Trust trust() {
+        return file("ca.crt")
+                .<Trust>map(trusted -> new Trust.Given(List.of(trusted), TlsTrust.serverAmong(trusted)))
+                .orElseGet(Trust.Public::new);
+    }
+
+    private Optional<IssuedCertificate> clientCertificate() {
+        return file("tls.crt").flatMap(pem -> file("tls.key").map(key -> new IssuedCertificate(pem, key)));
     }
 
     private Optional<String> file(String key) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.kubernetes.Json;
+import dev.shardwright.migration.MigrationSpecCheck;
 import dev.shardwright.migration.documents.plan.CopyRate;
 import dev.shardwright.migration.documents.plan.PodTrouble;
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
@@ -48,6 +50,77 @@ class CopyJobTest {
         assertThat(pod.getVolumes().stream().map(Volume::getSecret).filter(Objects::nonNull))
                 .extracting(SecretVolumeSource::getSecretName)
                 .containsExactly(secrets.split(" "));
+    }
+
+    /** A Secret with an authority often has a key and a password too, which the operator sends nowhere. */
+    @ParameterizedTest
+    @CsvSource({"caSecretName, ca.crt, password", "credentialsSecretName, password, tls.key"})
+    void podsGetOnlyTheKeysThatTheOperatorUses(String field, String used, String other) {
+        Job job = new CopyJob(migration("{external: {url: 'https://a', " + field + ": s}}")).of("op:1");
+
+        assertThat(CopyJob.podOf(job)
+                        .getSpec()
+                        .getVolumes()
+                        .getLast()
+                        .getSecret()
+                        .getItems())
+                .extracting(KeyToPath::getKey)
+                .contains(used, "ca.crt")
+                .doesNotContain(other);
+    }
+
+    private static Migration withTemplate(String template) {
+        return migration("{clusterRef: {name: old}}, podTemplate: " + template);
+    }
+
+    @Test
+    void templateIsMergedAndCannotHideThePods() {
+        CopyJob job = new CopyJob(withTemplate("""
+                {metadata: {labels: {team: a, app.kubernetes.io/name: mine}}, spec: {tolerations: [{key: search}],
+                  imagePullSecrets: [{name: pull}], containers: [{name: copy, resources: {limits: {cpu: 2}}}]}}"""));
+
+        Pod pod = CopyJob.podOf(job.of("op:1"));
+
+        assertThat(pod.getMetadata().getLabels()).containsEntry("team", "a").containsAllEntriesOf(job.selector());
+        assertThat(pod.getSpec().getTolerations()).hasSize(1);
+        assertThat(pod.getSpec().getImagePullSecrets()).hasSize(1);
+        assertThat(pod.getSpec().getContainers()).singleElement().satisfies(container -> {
+            assertThat(container.getImage()).isEqualTo("op:1");
+            assertThat(container.getResources().getLimits()).containsOnlyKeys("cpu", "memory");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {spec: {tolerations: yes}}                                        | at podTemplate.spec.tolerations
+            {metadata: {labels: {shardwright.dev/migration: x}}}              | `shardwright.dev/migration` is set by
+            {spec: {containers: [{name: worker}]}}                            | is named `copy`
+            {spec: {containers: [{name: copy, args: [x]}]}}                   | `args` is set by
+            {spec: {containers: [{name: copy, env: [{name: PODS}]}]}}         | `PODS` is set by
+            {spec: {containers: [{name: copy, env: [{name: HTTPS_PROXY}]}]}}  |
+            {spec: {containers: [{name: a, image: b, env: [{name: PODS}]}]}}  |
+            """)
+    void templateIsChecked(String template, String expected) {
+        Optional<String> problem = MigrationSpecCheck.problem(withTemplate(template));
+
+        assertThat(problem.isPresent()).isEqualTo(expected != null);
+        problem.ifPresent(
+                text -> assertThat(text).startsWith("spec.podTemplate: ").contains(expected));
+    }
+
+    @Test
+    void onlyAnotherTemplateOutdatesAJob() {
+        CopyJob plain = new CopyJob(migration("{clusterRef: {name: old}}"));
+        CopyJob adapted = new CopyJob(withTemplate("{spec: {nodeSelector: {a: b, c: d}}}"));
+        Job ofEarlierRelease = Serialization.unmarshal("metadata: {name: move-copy}", Job.class);
+
+        assertThat(plain.hasTemplateOf(ofEarlierRelease)).isTrue();
+        assertThat(new CopyJob(withTemplate("{}")).hasTemplateOf(ofEarlierRelease))
+                .isTrue();
+        assertThat(new CopyJob(withTemplate("{spec: {nodeSelector: {c: d, a: b}}}")).hasTemplateOf(adapted.of("op:2")))
+                .isTrue();
+        assertThat(adapted.hasTemplateOf(ofEarlierRelease)).isFalse();
+        assertThat(plain.hasTemplateOf(adapted.of("op:1"))).isFalse();
     }
 
     @Test
@@ -93,12 +166,17 @@ class CopyJobTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            3 | {containerStatuses: [{restartCount: 4, state: {running: {}}}]}                       |
-            2 | {containerStatuses: [{restartCount: 0, state: {running: {}}}]}                       | has 2 of 3 pods
+            3 | {containerStatuses: [{name: copy, restartCount: 4, state: {running: {}}}]}                       |
+            2 | {containerStatuses: [{name: copy, restartCount: 0, state: {running: {}}}]}                       | has 2 of 3 pods
             3 | {phase: Failed}                                                                      | has 0 of 3 pods
             3 | {phase: Pending}                                                                     | kubectl describe pod p -n ns
-            3 | {containerStatuses: [{restartCount: 0, state: {waiting: {reason: ErrImagePull}}}]}   | (ErrImagePull)
-            3 | {containerStatuses: [{restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}}]} | kubectl logs --previous p -n ns
+            3 | {containerStatuses: [{name: copy, restartCount: 0, state: {waiting: {reason: ErrImagePull}}}]}   | (ErrImagePull)
+            3 | {containerStatuses: [{name: copy, restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}}]} | kubectl logs --previous p -n ns -c copy
+            3 | {containerStatuses: [{name: a, state: {running: {}}}, {name: copy, state: {terminated: {}}}]} | -c copy
+            3 | {containerStatuses: [{name: a, state: {terminated: {}}}, {name: copy, state: {running: {}}}]} |
+            3 | {initContainerStatuses: [{name: a, state: {terminated: {exitCode: 1}}}]}             | -c a
+            3 | {initContainerStatuses: [{name: a, state: {terminated: {exitCode: 0}}}]}             | has not started yet
+            3 | {conditions: [{reason: Unschedulable, message: 2 nodes had a taint.}]}               | had a taint. Add a host, or set tolerations
             """)
     void podsThatDoNotRunAreExplained(int count, String status, String expected) {
         Pod pod = Serialization.unmarshal("metadata: {name: p}\nstatus: " + status, Pod.class);
