@@ -1546,6 +1546,25 @@ spec:
                   description: "Health that Elasticsearch reports: green, yellow or\
                     \ red. unknown if it does not answer."
                   type: string
+                keptCopies:
+                  description: "The copies that Restores with conflict Replace have\
+                    \ kept of the replaced indices: the 20 largest. They stay until\
+                    \ you delete them. A change shows within a few minutes."
+                  items:
+                    properties:
+                      deleteCommand:
+                        description: "The command that deletes it. Its documents are\
+                          \ then lost, unless a snapshot has it."
+                        type: string
+                      name:
+                        description: Name of the hidden index.
+                        type: string
+                      size:
+                        description: "The disk space that it takes with its replicas,\
+                          \ for example 2.5 GB."
+                        type: string
+                    type: object
+                  type: array
                 lastRestart:
                   description: "The last change of the spec that has restarted nodes,\
                     \ and its fields."

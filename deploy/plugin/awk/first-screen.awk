@@ -60,6 +60,8 @@ $1 == "part" && $2 ~ /^Earlier run/ { fuller = "the earlier snapshot " message()
 $1 == "part" && $2 == "What to do" { action = message() }
 $1 == "problem" { problems++; problem_of[problems] = $2 ($4 == "" ? "" : " -n " $4) ": " $3; problem[problems] = message() }
 $1 == "work" { work = work "  " (known($3) == "" ? "" : bar($3)) ($2 == "" ? "" : $2 ": ") message() "\n" }
+$1 == "kept" { kept = kept "  " message() ", " $2 "\n" }
+$1 == "deletion" { kept = kept "    To delete it: " message() "\n" }
 $1 == "node" { order[++nodes] = $2; node_state[$2] = $3; intent[$2] = $4; blocked[$2] = $5; detail[$2] = message() }
 $1 == "member" {
     sub(/,$/, "", $3); roles[$2] = $3; master[$2] = $4; restarts[$2] = known($5); changed[$2] = $7
@@ -88,5 +90,6 @@ END {
         out((index(cause, problem[i]) ? "" : ": " problem[i]) "\n")
     }
     if (work != "") out("\nRunning:\n" work)
+    if (kept != "") out("\nKept copies of replaced indices:\n" kept)
     if (nodes) print_nodes()
 }

@@ -32,7 +32,9 @@ SCREEN='
 {{with .verdict}}verdict|{{or .state ""}}||||{{or .cause "" | printf "%q"}}
 command|||||{{or .command "" | printf "%q"}}
 {{range .problems}}problem|{{.resource}}|{{.reason}}|{{or .namespace ""}}||{{or .message "" | printf "%q"}}
-{{end}}{{end}}{{range .plan}}member|{{.node}}|{{range .roles}}{{.}},{{end}}|{{.master}}|{{.restarts}}|{{.diskPercent}}|{{.changed}}|{{or .diskWatermark ""}}
+{{end}}{{end}}{{range .keptCopies}}kept|{{.size}}||||{{printf "%q" .name}}
+deletion|||||{{printf "%q" .deleteCommand}}
+{{end}}{{range .plan}}member|{{.node}}|{{range .roles}}{{.}},{{end}}|{{.master}}|{{.restarts}}|{{.diskPercent}}|{{.changed}}|{{or .diskWatermark ""}}
 {{end}}{{end}}'
 
 DRILLS='{{range .items}}{{if eq .kind "SnapshotRepository"}}repository|{{.metadata.name}}|{{with .spec.clusterRef}}{{.name}}{{end}}

@@ -101,7 +101,12 @@ public record ElasticClusterStatus(
         List<SnapshotProgressStatus> snapshotProgress,
 
         @JsonPropertyDescription("The license that Elasticsearch has reported last.")
-        LicenseStatus license)
+        LicenseStatus license,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("The copies that Restores with conflict Replace have kept of the replaced indices:"
+                + " the 20 largest. They stay until you delete them. A change shows within a few minutes.")
+        List<KeptCopy> keptCopies)
         implements HasConditions {
 
     public ElasticClusterStatus {
@@ -113,6 +118,7 @@ public record ElasticClusterStatus(
         conditions = Copies.of(conditions);
         findings = Copies.of(findings);
         snapshotProgress = Copies.of(snapshotProgress);
+        keptCopies = Copies.of(keptCopies);
     }
 
     /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */

@@ -66,6 +66,7 @@ public final class Answer {
     private boolean recoveriesStandStill;
     private Pace pace = Pace.QUICK;
     private Optional<Map<String, DiskUse>> diskUses = Optional.empty();
+    private Optional<Map<String, Long>> keptCopies = Optional.empty();
 
     private List<SnapshotActivity> snapshots = List.of();
 
@@ -268,6 +269,11 @@ public final class Answer {
         return this;
     }
 
+    public Answer keptCopies(Map<String, Long> bytes) {
+        keptCopies = Optional.of(bytes);
+        return this;
+    }
+
     public Answer unknownDisk(String node) {
         disks.remove(node);
         return this;
@@ -390,7 +396,8 @@ public final class Answer {
                 recoveriesStandStill,
                 pace,
                 now.minus(age),
-                diskUses));
+                diskUses,
+                keptCopies));
     }
 
     /** The facts of a poll for restarts. */

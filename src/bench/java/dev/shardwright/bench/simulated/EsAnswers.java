@@ -111,6 +111,7 @@ public class EsAnswers {
             case "/_component_template/shardwright-*" -> new Answer(404, "{\"component_templates\":[]}");
             case String other when other.endsWith("/settings,jvm,plugins") -> ok(setups(other));
             case String other when other.contains("/_settings") -> ok("{}");
+            case String other when other.endsWith("*/_stats/store") -> ok("{\"_shards\":{\"total\":0}}");
             default ->
                 path.startsWith("/_cluster/state/")
                         ? ok(state(path.contains("routing_table") ? shards(uri.contains("routing_table.")) : ""))

@@ -73,6 +73,7 @@ public record ElasticsearchFacts(
      * @param recoveriesStandStill whether shards recover or move, but none has copied anything in the last minute
      * @param polledAt when the last poll ended that has read the nodes and the snapshots
      * @param disks how full the disks of the data nodes are, by node name; empty until they were first requested
+     * @param keptCopies the bytes of each copy of a replaced index; empty until they were first read
      */
     public record Known(
             Instant at,
@@ -90,7 +91,8 @@ public record ElasticsearchFacts(
             boolean recoveriesStandStill,
             Pace pace,
             Instant polledAt,
-            Optional<Map<String, DiskUse>> disks) {
+            Optional<Map<String, DiskUse>> disks,
+            Optional<Map<String, Long>> keptCopies) {
         public Known {
             nodes = List.copyOf(nodes);
         }
@@ -125,6 +127,7 @@ public record ElasticsearchFacts(
                     false,
                     Pace.QUICK,
                     at,
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -171,7 +174,8 @@ public record ElasticsearchFacts(
                     recoveriesStandStill,
                     otherPace,
                     polledAt,
-                    disks);
+                    disks,
+                    keptCopies);
         }
 
         private boolean meansTheSameAs(Known other) {
@@ -185,6 +189,7 @@ public record ElasticsearchFacts(
                     && explanation.equals(other.explanation)
                     && snapshots.equals(other.snapshots)
                     && disks.equals(other.disks)
+                    && keptCopies.orElse(Map.of()).equals(other.keptCopies.orElse(Map.of()))
                     && recoveriesStandStill == other.recoveriesStandStill
                     && pace.isMasterSlow() == other.pace.isMasterSlow()
                     && details.isPresent() == other.details.isPresent()

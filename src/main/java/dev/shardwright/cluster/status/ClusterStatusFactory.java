@@ -82,6 +82,7 @@ public final class ClusterStatusFactory {
                 .plannedChange(PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null)
                 .upgradeSnapshot(report.plan().upgrade().status().orElse(null))
                 .snapshotProgress(report.plan().snapshots().progress())
+                .keptCopies(KeptCopiesStatus.of(report))
                 .build();
         return ClusterVerdictRule.judged(report.cluster().getMetadata(), status, report.referrers());
     }

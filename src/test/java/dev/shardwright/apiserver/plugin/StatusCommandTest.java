@@ -52,6 +52,8 @@ class StatusCommandTest {
                 - {resource: esrestore/back, message: restoring orders, percent: 0}
                 - {resource: essnap/now, message: saving}
                 recoveryPoint: {repository: backups, outcome: Restores, snapshot: nightly-7, startedAt: "%s"}
+                keptCopies:
+                - {name: .shardwright.kept.1.a.copy, size: 2.5 GB, deleteCommand: kubectl shardwright es es DELETE /a -n shop}
                 plan:
                 - {node: es-node-0, intent: Restart, state: Member, roles: [master, data], master: true, restarts: 0,
                    diskPercent: 0, blockedBy: Busy, message: one at a time}
@@ -78,6 +80,10 @@ class StatusCommandTest {
                   [###-------] 1 of 3 nodes restarted
                   [----------] esrestore/back: restoring orders
                   essnap/now: saving
+
+                Kept copies of replaced indices:
+                  .shardwright.kept.1.a.copy, 2.5 GB
+                    To delete it: kubectl shardwright es es DELETE /a -n shop
 
                 NODE        STATE    ROLES         MASTER    RESTARTS   DISK                      NOTE
                 es-node-0   Member   master,data   elected   0          0 %                       Restart, blocked by Busy: one at a time

@@ -161,6 +161,15 @@ class HttpQueriesTest extends OneServerTest {
     }
 
     @Test
+    void parsesTheSizesOfKeptCopies() {
+        String one = "{\"_shards\":{\"total\":2},\"indices\":{\".a\":{\"total\":{\"store\":{\"size_in_bytes\":7}}}}}";
+
+        assertThat(answer(one, HttpElasticsearch::keptCopies)).containsExactly(Map.entry(".a", 7L));
+        assertThat(answer("{\"_shards\":{\"total\":0}}", HttpElasticsearch::keptCopies))
+                .isEmpty();
+    }
+
+    @Test
     void parsesReportedShardSizes() {
         assertThat(answer(DetailAnswers.SHARD_SIZES, HttpElasticsearch::shardSizes))
                 .containsExactly(

@@ -60,6 +60,7 @@ class HibernationFactsTest {
                         false,
                         read.pace(),
                         read.polledAt(),
+                        Optional.empty(),
                         Optional.empty())),
                 Optional.empty()));
         return Planner.plan(scene.wanted(), scene.observe(), now.plusSeconds(seconds))

@@ -66,7 +66,7 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     Optional<StateApi> master = Optional.empty(); // empty if all nodes answer alike
     boolean hasMasterAddress = true;
     String masterName = "m-0";
-    int activeShards = 1;
+    public int activeShards = 1;
     public int unassignedShards;
     public ClusterHealth.Status status = ClusterHealth.Status.GREEN;
     public List<ShardCopy> otherShards = List.of();
@@ -83,6 +83,7 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     Reply<List<NodeSetup>> setups = Reply.answer(List.of());
     Map<String, String> dynamicSettings = Map.of();
     public Map<String, Long> recoveredAmounts = Map.of();
+    public Map<String, Long> keptCopies = Map.of();
     public boolean closed;
 
     public record Request(String name, Instant at) {}
@@ -170,6 +171,11 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     @Override
     public Reply<List<NodeDisk>> disks() {
         return reply("disks", List.of(new NodeDisk("d-0", 100, 40)));
+    }
+
+    @Override
+    public Reply<Map<String, Long>> keptCopies() {
+        return reply("kept", keptCopies);
     }
 
     @Override

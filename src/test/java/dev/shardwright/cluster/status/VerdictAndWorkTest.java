@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.WorkStatus;
@@ -64,6 +65,24 @@ class VerdictAndWorkTest {
         next(three());
         assertThat(status).isEqualTo(first);
         assertThat(status.work()).isEmpty();
+    }
+
+    @Test
+    void theKeptCopiesAreListedWithTheLargestFirstAndStayWhileTheClusterIsSilent() {
+        next(three().answers(a -> a.keptCopies(
+                Map.of(".shardwright.kept.1.a.copy", 2_000L, ".shardwright.kept.2.it's%.copy", 2_500_000_000L))));
+        List<KeptCopy> listed = status.keptCopies();
+
+        assertThat(listed).extracting(KeptCopy::size).containsExactly("2.5 GB", "2 kB");
+        assertThat(listed.getFirst().deleteCommand())
+                .startsWith("kubectl shardwright es es DELETE '/.shardwright.kept.2.it%27s%25.copy' -n ");
+        assertThat(status.verdict().state()).isEqualTo(Healthy);
+
+        next(silent(three()));
+        assertThat(status.keptCopies()).isEqualTo(listed);
+
+        next(three().answers(a -> a.keptCopies(Map.of())));
+        assertThat(status.keptCopies()).isEmpty();
     }
 
     @Test

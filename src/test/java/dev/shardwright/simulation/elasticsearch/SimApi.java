@@ -283,6 +283,11 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
+    public Reply<Map<String, Long>> keptCopies() {
+        return ask(Map::of);
+    }
+
+    @Override
     public Reply<List<ShardCopy>> shardSizes() {
         return ask(() -> withGaps(shards.get(answers::shards).stream()
                 .filter(copy -> !withoutSize.contains(copy.index()))

@@ -198,6 +198,19 @@ public final class ClusterJson {
         }
     }
 
+    /** The statistics of indices. The filter removes {@code indices} if there is none, and {@code _shards} shows a whole answer. */
+    record IndexSizes(@JsonProperty("_shards") JsonNode shards, Optional<Map<String, SizeOfIndex>> indices) {
+        record SizeOfIndex(AllCopies total) {}
+
+        record AllCopies(Sizes.Store store) {}
+
+        Map<String, Long> bytes() {
+            Map<String, Long> bytes = new HashMap<>();
+            indices.orElse(Map.of()).forEach((name, index) -> bytes.put(name, index.total.store.sizeInBytes));
+            return Map.copyOf(bytes);
+        }
+    }
+
     /** The shards in the statistics of nodes. The filter removes {@code indices} of a node without shards. */
     record Sizes(@JsonProperty("_nodes") ResponseCount asked, Optional<Map<String, SizesOfNode>> nodes) {
         record SizesOfNode(String name, Optional<ByIndex> indices) {}

@@ -59,6 +59,9 @@ public interface ElasticsearchApi extends StateApi {
     /** Disks of the data nodes. A node that did not answer is missing. */
     Reply<List<NodeDisk>> disks();
 
+    /** The bytes of each copy that a Restore has kept of a replaced index. One without a started shard is missing. */
+    Reply<Map<String, Long>> keptCopies();
+
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();
 

@@ -18,6 +18,7 @@ import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.network.Connections;
 import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
@@ -164,6 +165,16 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
                 "/_nodes/stats/fs?timeout=3s&filter_path=nodes.*.name,nodes.*.roles,nodes.*.fs.total",
                 ClusterJson.Disks.class,
                 ClusterJson.Disks::reported));
+    }
+
+    @Override
+    public Reply<Map<String, Long>> keptCopies() {
+        return client.ask(Request.get(
+                CopyName.KEPT.prefixes().collect(Collectors.joining("*,", "/", "*"))
+                        + "/_stats/store?expand_wildcards=all&forbid_closed_indices=false"
+                        + "&filter_path=_shards.total,indices.*.total.store.size_in_bytes",
+                ClusterJson.IndexSizes.class,
+                ClusterJson.IndexSizes::bytes));
     }
 
     /**

@@ -54,6 +54,7 @@ public final class ClusterReadings {
     private final PollTimes times = new PollTimes();
     private final CopyReadings copies = new CopyReadings();
     private final DiskReadings disks = new DiskReadings();
+    private final KeptCopyReadings keptCopies = new KeptCopyReadings();
     private Optional<Read<ClusterHealth>> health = Optional.empty();
     private Optional<Read<ClusterView>> view = Optional.empty();
     private Optional<Details> details = Optional.empty();
@@ -209,7 +210,8 @@ public final class ClusterReadings {
                 recoveries.standsStill(),
                 times.pace(),
                 viewPolledAt,
-                disks.known()));
+                disks.known(),
+                keptCopies.known()));
     }
 
     /** Any thread may call it. */
@@ -266,9 +268,16 @@ public final class ClusterReadings {
         return detailsReader.read(api, view.orElseThrow().value, health.orElseThrow().value, depth == Depth.SIZES);
     }
 
-    /** If the only request of a poll gets no answer, the health says whether the cluster has a problem. */
+    /**
+     * The kept copies take the turn of the disks, so that they cost no further request. If the only request of a poll gets
+     * no answer, the health says whether the cluster has a problem.
+     */
     private Optional<Failure<?>> readDisks(ElasticsearchApi api, Depth depth, Instant asked) {
-        if (!disks.read(api, view.orElseThrow().value.nodes(), asked) && depth == Depth.BUDGET) {
+        ClusterHealth last = health.orElseThrow().value;
+        boolean isAnswered = keptCopies.isDue(last, asked) && disks.skipTurn(asked)
+                ? keptCopies.read(api, last, asked)
+                : disks.read(api, view.orElseThrow().value.nodes(), asked);
+        if (!isAnswered && depth == Depth.BUDGET) {
             due.add(Part.HEALTH);
         }
         return Optional.empty();

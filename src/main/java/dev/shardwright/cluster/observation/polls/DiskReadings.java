@@ -29,6 +29,7 @@ final class DiskReadings {
     private Map<String, String> dynamicSettings = Map.of();
     private Optional<Instant> lastAttempt = Optional.empty();
     private boolean wasAsked;
+    private boolean hasSkipped;
 
     private record Reading(Instant at, NodeDisk disk, List<String> roles) {}
 
@@ -40,8 +41,18 @@ final class DiskReadings {
         return !now.isBefore(lastAttempt.get().plus(BETWEEN));
     }
 
+    /** Leaves this turn to another request, unless the last turn was left too, or the disks are not known yet. */
+    boolean skipTurn(Instant now) {
+        hasSkipped = !hasSkipped && wasAsked;
+        if (hasSkipped) {
+            lastAttempt = Optional.of(now);
+        }
+        return hasSkipped;
+    }
+
     /** Sends one request: for the watermarks if they may have changed, else for the disks. Returns whether it succeeded. */
     boolean read(ElasticsearchApi api, List<Member> members, Instant now) {
+        hasSkipped = false;
         if (areWatermarksCurrent) {
             Optional<List<NodeDisk>> disks = api.disks().asOptional();
             store(disks.orElse(List.of()), members, now);

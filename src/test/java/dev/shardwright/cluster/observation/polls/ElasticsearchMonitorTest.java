@@ -108,8 +108,38 @@ class ElasticsearchMonitorTest {
                         .get("d-0")
                         .percent())
                 .isEqualTo(60);
-        assertThat(fake.count("disks")).isEqualTo(9);
+        assertThat(fake.count("disks") + fake.count("kept")).isEqualTo(9);
+        assertThat(fake.count("kept")).isOne();
         assertThat(fake.count("settings")).isOne();
+    }
+
+    @Test
+    void theKeptCopiesAreReadAgainWhenTheNumberOfShardsHasChanged() {
+        settle();
+        time.advance(Duration.ofMinutes(4));
+        assertThat(fresh(STEADY_AGE).orElseThrow().keptCopies()).contains(Map.of());
+
+        fake.keptCopies = Map.of(".shardwright.kept.1.a.copy", 5L);
+        fake.activeShards++;
+        time.advance(Duration.ofMinutes(2));
+        assertThat(fresh(STEADY_AGE).orElseThrow().keptCopies()).contains(fake.keptCopies);
+        assertThat(fake.count("kept")).isEqualTo(2);
+
+        fake.keptCopies = Map.of();
+        time.advance(Duration.ofMinutes(17));
+        assertThat(fresh(STEADY_AGE).orElseThrow().keptCopies()).contains(Map.of());
+    }
+
+    @Test
+    void shardsThatChangeAllTheTimeLeaveEverySecondTurnToTheDisks() {
+        settle();
+        for (int i = 0; i < 40; i++) {
+            fake.activeShards++;
+            time.advance(Duration.ofSeconds(15));
+        }
+
+        assertThat(fake.count("disks")).isGreaterThanOrEqualTo(fake.count("kept"));
+        assertThat(fresh(STEADY_AGE).orElseThrow().disks().orElseThrow()).containsKey("d-0");
     }
 
     @Test
